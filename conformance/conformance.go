@@ -48,10 +48,12 @@ type Assumptions struct {
 	Lags bool
 	// Disks is the number of shared disks.
 	Disks int
-	// Seeds is how many random runs a suite does. If zero, it is as many as the flaws in the suite's gallery
-	// take: 200, and 3000 for registers and for consensus.
+	// Seeds is how many random runs a suite does, in each of the layers Seeds and Attempts. If zero, it is as
+	// many as the flaws in the suite's gallery take: 200, but for registers and for consensus 3000 in Seeds
+	// and 8000 in Attempts.
 	Seeds int
-	// FirstSeed is the seed of the first random run of the layer Seeds. The others follow it.
+	// FirstSeed is the seed of the first random run of these layers. The others follow it. To replay a
+	// failure, set it to the seed of the failure, and Seeds to 1.
 	FirstSeed uint64
 	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 10,000 states for a
 	// whole composition.
@@ -82,6 +84,7 @@ const (
 	Script      = "script"
 	Exhaustive  = "exhaustive"
 	Seeds       = "seeds"
+	Attempts    = "attempts" // Only the suites of registers and of consensus have it.
 	Persistence = "persistence"
 	Hygiene     = "hygiene"
 	Progress    = "progress"

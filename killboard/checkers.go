@@ -28,8 +28,8 @@ func Columns() []string {
 
 func layers() []string {
 	return []string{
-		conformance.Script, conformance.Exhaustive, conformance.Seeds, conformance.Persistence,
-		conformance.Hygiene, conformance.Progress,
+		conformance.Script, conformance.Exhaustive, conformance.Seeds, conformance.Attempts,
+		conformance.Persistence, conformance.Hygiene, conformance.Progress,
 	}
 }
 
@@ -45,7 +45,7 @@ func checkers(oneByOne bool) []checker {
 	all := []checker{scripted}
 	for _, layer := range []string{
 		conformance.Script, conformance.Hygiene, conformance.Seeds, conformance.Persistence,
-		conformance.Exhaustive,
+		conformance.Attempts, conformance.Exhaustive,
 	} {
 		all = append(all, func(e Entry, b Budget) []Verdict {
 			if !e.has(layer) {
@@ -104,6 +104,8 @@ func (e Entry) has(layer string) bool {
 	switch layer {
 	case conformance.Exhaustive:
 		return e.Part != Reads && e.Part != Machine // Their search is the checker Explore.
+	case conformance.Attempts:
+		return alone && e.assumptions.Does(layer)
 	case conformance.Persistence:
 		a := e.assumptions
 		return a.Does(layer) && a.Crashes != 0 &&

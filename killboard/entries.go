@@ -240,6 +240,9 @@ func (e Entry) plug(composition string, in func(v *seasons.Variant)) *sim.Config
 		return nil
 	}
 	v.Enough = e.assumptions.Enough
+	if within := e.assumptions.Within; within != nil {
+		v.Own, v.Crashes = within.Own, within.Crashes
+	}
 	in(&v)
 	runs := sim.UsualConfig(v, max(3, e.assumptions.Processes))
 	runs.Steps = 200_000

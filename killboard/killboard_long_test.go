@@ -51,7 +51,7 @@ func die(t *testing.T, part, only string) {
 		}
 		for _, row := range board.Rows {
 			require.NotEmpty(t, row.Killers(), "%s survives: %+v", row.ID(), row.Verdicts)
-			for _, layer := range []string{conformance.Seeds, conformance.Progress} {
+			for _, layer := range []string{conformance.Seeds, conformance.Attempts, conformance.Progress} {
 				require.LessOrEqual(t, 10*row.Of(layer).After, seeds,
 					"%s: expected ten times as many seeds by default", row.ID())
 			}

@@ -35,11 +35,12 @@ func TestRareFlaws(t *testing.T) {
 // A checker without a chance kills nothing, and says so.
 func TestSurvivors(t *testing.T) {
 	board, err := killboard.Run(t.Context(), killboard.Config{
-		Budget: killboard.Budget{Seeds: 1, Schedules: 1}, Only: "register/lowest-wins",
+		Budget: killboard.Budget{Seeds: 1, Schedules: 1}, Only: "register/one-dirty",
 	})
 	require.NoError(t, err)
 	require.Len(t, board.Survivors(), 1)
 	require.Equal(t, killboard.Survived, board.Rows[0].Of("seeds").Result)
+	require.Equal(t, killboard.Survived, board.Rows[0].Of("attempts").Result)
 	_, found := board.Worst("seeds", false)
 	require.False(t, found)
 }

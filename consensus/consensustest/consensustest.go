@@ -149,7 +149,7 @@ func attempt(
 func inspect(s *stage.Stage) {
 	for _, d := range s.Decisions() {
 		for _, p := range s.World.All() { // This runs after every event, and s.Up allocates.
-			if !s.IsUp(p) {
+			if !s.Uses(p, d.Instance) {
 				continue
 			}
 			v, ok := array(s.Part(p)).Accepted(d.Instance, d.Round)

@@ -26,7 +26,8 @@ func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
 
 func TestOursBriefly(t *testing.T) {
 	ours(t, func(_ string, a *conformance.Assumptions) {
-		a.Seeds, a.Layers = 20, []string{conformance.Script, conformance.Seeds, conformance.Hygiene}
+		a.Seeds = 20
+		a.Layers = []string{conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Hygiene}
 	})
 }
 

@@ -15,7 +15,9 @@ import (
 func TestConformance(t *testing.T) {
 	v := compose(t, []int{2, 1, 1, 1}, fall.Season())
 	t.Run("register", func(t *testing.T) {
-		registertest.Run(t, registertest.Of(v), registertest.Assumptions(v, 4, 0))
+		a := registertest.Assumptions(v, 4, 0)
+		a.Seeds = 2000
+		registertest.Run(t, registertest.Of(v), a)
 	})
 	t.Run("broadcast", func(t *testing.T) {
 		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 4))

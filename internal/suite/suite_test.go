@@ -98,7 +98,9 @@ func TestAPanicIsAFailureWithItsSeed(t *testing.T) {
 	for name, check := range all {
 		layers := []string{conformance.Script, conformance.Exhaustive, conformance.Seeds}
 		switch name {
-		case "register", "consensus", "broadcast":
+		case "register", "consensus":
+			layers = append(layers, conformance.Attempts, conformance.Persistence)
+		case "broadcast":
 			layers = append(layers, conformance.Persistence)
 		case "leader":
 			layers = append(layers, leadertest.Outputs)
@@ -109,7 +111,7 @@ func TestAPanicIsAFailureWithItsSeed(t *testing.T) {
 			f := failures[0]
 			assert.Equal(t, []string{sim.NoPanic, l}, []string{f.Property, f.Layer}, name)
 			assert.Regexp(t, `(?s)on purpose.*suite_test\.panics\n`, f.Detail, "%s, %s", name, l)
-			if l == conformance.Seeds {
+			if l == conformance.Seeds || l == conformance.Attempts {
 				assert.Equal(t, "seed 7", f.Replay, name)
 			}
 		}

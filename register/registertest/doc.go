@@ -17,23 +17,26 @@
 // Layers:
 //
 //   - Scripts, among them the paper's Figures 1 and 2. In some, higher rounds write a committed value again
-//     to single copies, and each quorum then reads.
+//     to single copies, and each quorum then reads. In others, a process restarts at a chosen moment.
 //   - A bounded exhaustive search. The plain schedule always takes the first choice. The search plays all
 //     schedules that differ from it in one choice, then in two, up to a bound. It also visits all states
 //     (package explore) of one process that operates, crashes and recovers, and of two that operate at the
 //     same time.
-//   - Random runs.
-//   - Crashes at each Put, before and after it is durable.
+//   - Random runs that draw single messages (conformance.Seeds).
+//   - Random runs that draw whole attempts (conformance.Attempts): who proposes, who hears each phase, whose
+//     disk is slow, who restarts, and which old messages return. A process may get several inputs in one
+//     Turn. All attempts that commit in an instance must have one value, or CA of package consensus fails.
+//   - Crashes at each Put, before and after it is durable, and after a repeated request.
 //   - Hygiene.
-//   - Progress, at the end of every run.
+//   - Progress, at the end of every run, but only of some runs of whole attempts.
 //
 // All layers keep within the assumptions, so every failure is a violation.
 //
-// No layer calls Settle or Forget. Only a broadcast knows when these are due, so check them with package
-// tobtest and some thousand seeds of package sim.
+// Only the runs of whole attempts call Settle and Forget, and they have few instances. So check these also
+// with package tobtest and some thousand seeds of package sim.
 //
 // A part must use only the capabilities that its factory is given. Host.Rand follows from the seed, and is
 // one fixed sequence in scripts and searches. Host.Suspects reports the processes that are down or cut off.
-// A panic is a failure with its seed and stack. The suite never uses a round for two attempts.
-// Package broken has parts that the suite must catch.
+// A panic is a failure with its seed and stack. The suite never uses a round for two attempts in one
+// instance. Package broken has parts that the suite must catch.
 package registertest

@@ -3,6 +3,7 @@
 package broken_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -11,9 +12,16 @@ import (
 	"paxon/register/registertest/broken"
 )
 
-// TestHunt shows that whole random runs find every broken part. The hardest one takes 2515 runs.
+// TestHunt shows that whole random runs find the broken parts. The hardest one takes 2515 runs.
 func TestHunt(t *testing.T) {
+	// A hunt draws single messages, each with a Turn of its own. restarts_test.go has the layers for these.
+	needWholeAttempts := []string{
+		"earlier-incarnation", "unchanged-value", "repeated-read", "one-dirty", "diskless-recovery",
+	}
 	for _, part := range broken.Parts() {
+		if slices.Contains(needWholeAttempts, part.Name) {
+			continue
+		}
 		t.Run(part.Name, func(t *testing.T) {
 			t.Parallel()
 			for seed := range uint64(30_000) {

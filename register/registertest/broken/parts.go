@@ -1,9 +1,13 @@
 package broken
 
 import (
+	"slices"
+
 	"paxon/conformance"
+	"paxon/process"
 	"paxon/register/registertest"
 	"paxon/register/registertest/stage"
+	"paxon/seasons"
 	"paxon/sim"
 	"paxon/sim/flawed"
 )
@@ -13,13 +17,14 @@ type Part struct {
 	conformance.Flaw
 	Factory     registertest.Factory
 	Assumptions conformance.Assumptions
-	// In names the composition that such registers are a part of.
+	// In names the composition that such registers are a part of. If there is an Assumptions.Within, the
+	// composition also needs its Own and its Crashes.
 	In string
 }
 
 // Parts is the gallery.
 func Parts() []Part {
-	return append(append(plain(), operations()...), seasonal()...)
+	return slices.Concat(plain(), operations(), seasonal(), restarts())
 }
 
 // safety lists the properties that fail when a copy forgets or mixes up values.
@@ -64,6 +69,36 @@ func plain() []Part {
 			DeafToRestarts(), stage.Progress),
 		part("chance", "chance decides how many answers are enough", "", Chance(), stage.Deterministic),
 	}
+}
+
+// restarts are registers whose flaw needs a restart at the right moment.
+func restarts() []Part {
+	locks := []string{sim.ReadWriteCommit, sim.WriteCommit, sim.ConsensusAgreement}
+	grouped, turner := oneDirty()
+	group := part("one-dirty", "a group commit in Turn remembers one instance", "", grouped, locks...)
+	group.Assumptions.Within = paxosWith(turner)
+
+	volatile, transfers := disklessRecovery()
+	recovering := part("diskless-recovery", "a restarted copy takes its state from a majority of others",
+		"Michael et al., Recovering Shared Objects Without Stable Storage, DISC 2017", volatile, locks...)
+	within := paxosWith(transfers)
+	within.Crashes = func(n int) int { return n - process.Majority(n) }
+	recovering.Assumptions = registertest.Assumptions(*within, 5, 0)
+
+	return []Part{
+		part("earlier-incarnation", "an answer to the earlier incarnation counts", "trap 1",
+			earlierIncarnation(), locks...),
+		part("unchanged-value", "the new round of an unchanged value is not stored", "",
+			unchangedValue(), locks...),
+		part("repeated-read", "a repeated READ is answered during the fsync", "", repeatedRead(), locks...),
+		group, recovering,
+	}
+}
+
+func paxosWith(own seasons.Own) *seasons.Variant {
+	v := seasons.Paxos()
+	v.Own = append(v.Own, own)
+	return &v
 }
 
 // operations are registers whose operations end in a wrong way.

@@ -1,9 +1,8 @@
 package broken_test
 
 import (
+	"slices"
 	"testing"
-
-	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
 	"paxon/register/registertest"
@@ -20,16 +19,19 @@ func partsFail(t *testing.T, parts []broken.Part) {
 			t.Parallel()
 			a := part.Assumptions
 			a.Until, a.Schedules = part.Properties, 300
-			err := registertest.Check(part.Factory, a)
-			found := false
-			for _, f := range conformance.Failures(err) {
-				if part.Breaks(f.Property) {
-					found = true
-					t.Logf("%s, %s, after %d: %s", f.Property, f.Layer, f.Tried, f.Replay)
+			var violated []string
+			for _, layer := range []string{ // The quickest first.
+				conformance.Script, conformance.Hygiene, conformance.Persistence, conformance.Seeds,
+				conformance.Attempts, conformance.Exhaustive,
+			} {
+				a.Layers = []string{layer}
+				err := registertest.Check(part.Factory, a)
+				violated = append(violated, conformance.Properties(err)...)
+				if slices.ContainsFunc(violated, part.Breaks) {
+					return
 				}
 			}
-			require.True(t, found, "expected one of %q, but it fails in %q: %v", part.Properties,
-				conformance.Properties(err), err)
+			t.Errorf("expected one of %q, but it fails in %q", part.Properties, violated)
 		})
 	}
 }

@@ -99,9 +99,14 @@ func (c *Call) Ended(k register.Round, ok bool, higher register.Round) bool {
 // cancel ends the operation in flight in an instance at p.
 func (s *Stage) cancel(p process.ID, l register.Instance) {
 	s.logf("cancel %v L%d", p, l)
+	s.abandon(p, l)
+	s.World.Call(p, func() { s.subject.Cancel(s.Part(p), l) })
+}
+
+// abandon notes that the operation in flight in an instance at p must not call its done.
+func (s *Stage) abandon(p process.ID, l register.Instance) {
 	if c := s.calls[place{p, l}]; c != nil {
 		c.why = DoneWanted
 		delete(s.calls, c.at)
 	}
-	s.World.Call(p, func() { s.subject.Cancel(s.Part(p), l) })
 }

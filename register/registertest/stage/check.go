@@ -58,9 +58,13 @@ func last(log string, most int) string {
 // part of the galleries needs, of those parts that only random runs find.
 const Seeds = 3000
 
+// attemptSeeds is the number of runs of whole attempts, unless the assumptions have a number of seeds.
+const attemptSeeds = 8000
+
 // Check runs all layers of a suite. The error joins a *conformance.Failure for each property that does not
 // hold in a layer.
 func Check(subject Subject, a conformance.Assumptions) error {
+	stories := cmp.Or(a.Seeds, attemptSeeds)
 	a.Seeds = cmp.Or(a.Seeds, Seeds)
 	a = a.WithDefaults()
 	if a.Processes < 3 {
@@ -75,11 +79,15 @@ func Check(subject Subject, a conformance.Assumptions) error {
 		r.exhaustive(subject, a)
 	}
 	if r.Begin(conformance.Seeds) {
-		for n := 0; n < a.Seeds && !r.Over(); n++ {
-			seed := a.FirstSeed + uint64(n)
-			r.add(conformance.Seeds, fmt.Sprintf("seed %d", seed),
-				func(logging bool) *Stage { return random(subject, a, seed, logging) })
-		}
+		r.seeds(conformance.Seeds, a.FirstSeed, a.Seeds, func(seed uint64, logging bool) *Stage {
+			return random(subject, a, seed, logging)
+		})
+	}
+	if r.Begin(conformance.Attempts) {
+		minimal := minimalQuorums(a)
+		r.seeds(conformance.Attempts, a.FirstSeed, stories, func(seed uint64, logging bool) *Stage {
+			return wholeAttempts(subject, a, minimal, seed, logging)
+		})
 	}
 	if r.Begin(conformance.Persistence) && a.Storage == conformance.Stable && a.Recovers {
 		r.persistence(subject, a)
@@ -88,6 +96,14 @@ func Check(subject Subject, a conformance.Assumptions) error {
 		r.hygiene(subject, a)
 	}
 	return r.Err()
+}
+
+// seeds plays the runs of a random layer.
+func (r report) seeds(layer string, first uint64, runs int, play func(seed uint64, logging bool) *Stage) {
+	for n := 0; n < runs && !r.Over(); n++ {
+		seed := first + uint64(n)
+		r.add(layer, fmt.Sprintf("seed %d", seed), func(logging bool) *Stage { return play(seed, logging) })
+	}
 }
 
 func (r report) exhaustive(subject Subject, a conformance.Assumptions) {
@@ -109,7 +125,7 @@ func (r report) exhaustive(subject Subject, a conformance.Assumptions) {
 }
 
 func (r report) scripts(subject Subject, a conformance.Assumptions) {
-	for _, script := range slices.Concat(scripts(), subject.Scripts, rewrites(a)) {
+	for _, script := range slices.Concat(scripts(), subject.Scripts, rewrites(a), restarts(a)) {
 		if r.Over() {
 			return
 		}
@@ -126,6 +142,9 @@ func (r report) scripts(subject Subject, a conformance.Assumptions) {
 
 func (r report) persistence(subject Subject, a conformance.Assumptions) {
 	for when := range moments {
+		if when == repeated && !a.Duplicates {
+			continue
+		}
 		for _, up := range []bool{true, false} {
 			for n, reached := 1, true; reached && !r.Over(); n++ {
 				r.add(conformance.Persistence, persistencePoint(n, when, up), func(logging bool) *Stage {

@@ -58,16 +58,22 @@ func (e *ending) Receive(process.ID, register.Message) bool {
 
 func (*ending) Restarted(process.ID) {}
 
+// brief lowers the number of random runs.
+func brief(a conformance.Assumptions) conformance.Assumptions {
+	a.Seeds = 300
+	return a
+}
+
 func TestNothingFailsWithoutReason(t *testing.T) {
 	sound := idle(func(a *Attempt) { a.End(nil, true, register.Round{}) })
-	require.NoError(t, Check(sound, conformance.CrashRecovery()))
-	require.NoError(t, Check(sound, conformance.CrashStop()))
+	require.NoError(t, Check(sound, brief(conformance.CrashRecovery())))
+	require.NoError(t, Check(sound, brief(conformance.CrashStop())))
 }
 
 // A failure is reported once for each property and layer, with the events that led to it.
 func TestFailuresAreReportedOnce(t *testing.T) {
 	flawed := idle(func(a *Attempt) { a.Done = true })
-	err := Check(flawed, conformance.CrashRecovery())
+	err := Check(flawed, brief(conformance.CrashRecovery()))
 	require.Equal(t, []string{Duplicates, NonTriviality, Progress}, conformance.Properties(err))
 	joined, ok := err.(interface{ Unwrap() []error })
 	require.True(t, ok)
@@ -82,7 +88,7 @@ func TestFailuresAreReportedOnce(t *testing.T) {
 }
 
 func TestPanicsAreFailures(t *testing.T) {
-	err := Check(idle(func(*Attempt) { panic("no mercy") }), conformance.CrashStop())
+	err := Check(idle(func(*Attempt) { panic("no mercy") }), brief(conformance.CrashStop()))
 	require.Contains(t, conformance.Properties(err), NoPanic)
 	require.ErrorContains(t, err, "no mercy")
 }

@@ -8,6 +8,10 @@
 // the next event is chosen. An event is the arrival of a message, an event of the storage, a crash, a
 // recovery, or the start of an operation.
 //
+// A run of whole attempts draws its chances first (style.go). It then plays a few attempts with faults
+// between them, and ends with attempts that look for lost promises and votes (attempts.go). Its messages
+// travel in lockstep (hops.go).
+//
 // The links behave as those of package retransmit do for a part:
 //
 //   - An s-sent message arrives, unless one of the two processes crashes or the message is cancelled.

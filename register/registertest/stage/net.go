@@ -20,6 +20,8 @@ type message struct {
 	owed bool
 	// late means that the search delivers other messages first, doubled that the message has arrived once.
 	late, doubled bool
+	// hop is the hop of its episode in which the message could first arrive. It is 0 before that.
+	hop int
 }
 
 // net is the links of one incarnation.

@@ -12,15 +12,17 @@ import (
 type moment int
 
 const (
-	before moment = iota // At once: the record is lost.
-	late                 // Before the record is durable, but after all other events.
-	after                // Once the record is durable, before the part is told so.
+	before   moment = iota // At once: the record is lost.
+	late                   // Before the record is durable, but after all other events.
+	after                  // Once the record is durable, before the part is told so.
+	repeated               // As late, but each request has come again while its record was in flight.
 	moments
 )
 
 func (m moment) String() string {
 	return [...]string{
 		"before it is durable", "before it is durable, at last", "once it is durable",
+		"before it is durable, after repeated requests",
 	}[m]
 }
 
@@ -72,7 +74,10 @@ func persistence(
 		s.horizon = hung / 2
 		s.Isolate(one...)
 		s.Attempt(first, 1, s.NextRound(first, number))
-		s.Run(func() bool { return c.victim != 0 && when != late })
+		atOnce := when == before || when == after
+		s.doubling = when == repeated
+		s.Run(func() bool { return c.victim != 0 && atOnce })
+		s.doubling = false
 		if c.victim == 0 || s.failed() {
 			return
 		}

@@ -89,6 +89,7 @@ type Stage struct {
 	found     []int         // Of arrivable.
 	busy      []bool        // In arrivable, by the numbers of links.
 	doubling  bool          // Run delivers every message twice.
+	holding   bool          // See holdTurns.
 	logging   bool
 	log       strings.Builder
 
@@ -103,10 +104,13 @@ type member struct {
 	own  *seasons.Owned
 	// known are the incarnations heard of, by ID − 1.
 	known []process.Incarnation
+	// The instances below floor are forgotten, and those below next are settled.
+	floor, next register.Instance
+	// turnHeld says that the process has had an input since its last Turn.
+	turnHeld bool
 }
 
 func (*member) Start()                                {}
-func (m *member) Turn()                               { m.own.Turn() }
 func (*member) Receive(process.ID, retransmit.Packet) {}
 
 func (m *member) receive(from process.ID, body process.Message) (accepted bool) {
@@ -180,6 +184,7 @@ func (s *Stage) build(h *sim.Host) sim.Actor {
 	p := h.Net().Self()
 	all := s.World.All()
 	m := &member{net: newNet(s, h), known: make([]process.Incarnation, len(all))}
+	earlier := s.parts[p-1]
 	s.parts[p-1] = m
 	m.net.constructing = true
 	v, offer := variant(s.assumptions), h.Offer()
@@ -196,6 +201,7 @@ func (s *Stage) build(h *sim.Host) sim.Actor {
 		m.part = s.subject.Build(s.Monitor, h, m.net, config)
 	}
 	m.net.constructing = false
+	m.retrieve(earlier)
 	return m
 }
 

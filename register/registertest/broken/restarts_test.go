@@ -1,0 +1,60 @@
+package broken_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/register/registertest"
+	"paxon/register/registertest/broken"
+)
+
+// inLayer is a part of the gallery, with the assumptions for one layer.
+func inLayer(t *testing.T, name, layer string) broken.Part {
+	t.Helper()
+	parts := broken.Parts()
+	i := slices.IndexFunc(parts, func(p broken.Part) bool { return p.Name == name })
+	require.NotEqual(t, -1, i, name)
+	p := parts[i]
+	p.Assumptions.Layers, p.Assumptions.Until = []string{layer}, p.Properties
+	return p
+}
+
+func onlyFailure(t *testing.T, p broken.Part) *conformance.Failure {
+	t.Helper()
+	failures := conformance.Failures(registertest.Check(p.Factory, p.Assumptions))
+	require.Len(t, failures, 1, p.Name)
+	require.Contains(t, p.Properties, failures[0].Property, p.Name)
+	return failures[0]
+}
+
+func TestEachSceneOfARestartFindsItsMistake(t *testing.T) {
+	for _, c := range []struct{ part, layer, scene string }{
+		{"earlier-incarnation", conformance.Script, "an answer to the incarnation before"},
+		{"unchanged-value", conformance.Script, "a restart after one value was written in two rounds"},
+		{"diskless-recovery", conformance.Script, "a restart between two answers of one quorum"},
+		{"repeated-read", conformance.Persistence, "after repeated requests"},
+	} {
+		require.Contains(t, onlyFailure(t, inLayer(t, c.part, c.layer)).Replay, c.scene)
+	}
+}
+
+func TestARepeatedReadNeedsDuplicates(t *testing.T) {
+	p := inLayer(t, "repeated-read", conformance.Persistence)
+	p.Assumptions.Duplicates = false
+	require.NoError(t, registertest.Check(p.Factory, p.Assumptions))
+}
+
+func TestWholeAttemptsFailWithASeedToReplay(t *testing.T) {
+	for _, name := range []string{"one-dirty", "earlier-incarnation", "unchanged-value", "ack-before-force"} {
+		p := inLayer(t, name, conformance.Attempts)
+		found := onlyFailure(t, p)
+		_, err := fmt.Sscanf(found.Replay, "seed %d", &p.Assumptions.FirstSeed)
+		require.NoError(t, err)
+		p.Assumptions.Seeds = 1
+		require.Equal(t, found.Error(), onlyFailure(t, p).Error())
+	}
+}
