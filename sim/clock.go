@@ -22,12 +22,16 @@ func (h *Host) drawClockAhead() time.Duration {
 	return time.Duration(hours) * time.Hour
 }
 
+// longestTimer is that of a real process. The end of a longer one could overflow.
+const longestTimer = time.Duration(1 << 62)
+
 type hostClock struct{ host *Host }
 
 func (c hostClock) Now() time.Duration { return c.host.world.now + c.host.clockAhead }
 
 func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
 	w := c.host.world
+	d = min(max(d, 0), longestTimer)
 	t := c.host.later(d, fire)
 	if a := w.events.agenda; a != nil {
 		a.timer(d, fire)

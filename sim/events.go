@@ -22,6 +22,7 @@ type event struct {
 	life     int // Of process to, for events that a crash takes away.
 	id       uint64
 	packet   retransmit.Packet
+	digest   uint64 // Of the packet's message when it was sent, or 0: see seal.
 	fire     func() // Nil after a cancel.
 
 	key  key

@@ -105,6 +105,9 @@ func (h *Host) iterate(handler func()) {
 func (h *Host) turn() {
 	if h.up {
 		h.actor.Turn()
+		if h.world.Strict {
+			h.demandAllUnchanged()
+		}
 		if h.world.Marks != nil && h.up {
 			h.world.markTurn(h)
 		}

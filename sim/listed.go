@@ -27,13 +27,30 @@ func (t types) demand(v any, list string) {
 	}
 }
 
-// listed makes the variant's own parts panic if they send or store a type that they do not list. A real
-// process could not encode it.
-func listed(v seasons.Variant, h seasons.Host) seasons.Host {
+// listing has the types that the codecs of a variant know.
+type listing struct {
+	messages    types // Nil if the variant has no parts of its own.
+	ownMessages types // Those of these parts.
+	records     types
+}
+
+func listingOf(v seasons.Variant) *listing {
+	l := &listing{records: typesOf(v.Records())}
 	if len(v.Own) > 0 {
-		h.Net = listedNet{h.Net, typesOf(append(v.Messages(), seasons.Added()...))}
-		h.Store = listedStore{h.Store, typesOf(v.Records())}
+		all, common := v.Messages(), len(seasons.Messages())
+		l.ownMessages = typesOf(all[common:])
+		l.messages = typesOf(append(all, seasons.Added()...))
 	}
+	return l
+}
+
+// enforce makes the parts panic if they send or store a type that is not listed. A real process could not
+// encode it.
+func (l *listing) enforce(h seasons.Host) seasons.Host {
+	if l.messages != nil {
+		h.Net = listedNet{h.Net, l.messages}
+	}
+	h.Store = listedStore{h.Store, l}
 	return h
 }
 
@@ -49,10 +66,10 @@ func (n listedNet) Send(to process.ID, p retransmit.Packet) {
 
 type listedStore struct {
 	process.Store
-	records types
+	listing *listing // A pointer keeps the store comparable.
 }
 
 func (s listedStore) Put(space process.Space, key uint64, r process.Record, done func()) {
-	s.records.demand(r, "Records")
+	s.listing.records.demand(r, "Records")
 	s.Store.Put(space, key, r, done)
 }

@@ -198,12 +198,14 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 		watched = WatchMembers(watched, m.observe)
 	}
 	watched = of.trust.watch(m, watched)
+	listed := listingOf(v)
+	m.world.ownMessages = listed.ownMessages
 	return func(h *Host) Actor {
 		if err := v.Dropped(); err != nil {
 			panic(err) // The run reports it as a violation.
 		}
 		var p *seasons.Process
-		offer, o := listed(v, h.Offer()), h.Options(o)
+		offer, o := listed.enforce(h.Offer()), h.Options(o)
 		offer.Witness = m.WatchFacts(h.id)
 		if m.edits != nil {
 			m.edits.offer(h, &offer, o.Limits)

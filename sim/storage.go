@@ -13,7 +13,7 @@ import (
 
 // Store is the simulated stable storage of a process. Records become durable some time after Put, in order.
 // A crash erases those that are not durable yet, except some that the driver lets survive.
-// A stored record shares no slice with the part, except a register.Value.
+// A stored record shares no slice with the part, except values and signatures, which never change.
 type Store struct {
 	host    *Host
 	durable []map[uint64]process.Record // By space.

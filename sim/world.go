@@ -51,9 +51,13 @@ type World struct {
 	//
 	//   - The clock of each incarnation has its own origin, which follows from Seed.
 	//   - Store.Stored panics in each iteration of the event loop but that of the start.
+	//   - The receiver of a message of a seasons.OwnPart gets a copy, and a change after Send panics.
+	//     Monitor.Build tells the world of these types.
+	//   - A change to the result of Net.All panics.
 	Strict bool
 
-	oneClock bool // All clocks tell the world's time despite Strict, for a person who steers the run.
+	oneClock    bool  // All clocks tell the world's time despite Strict, for a person who steers the run.
+	ownMessages types // Those of the parts in Variant.Own.
 
 	machine MachineMarks  // Counted beside Marks.
 	edits   EditMarks     // Likewise.
@@ -224,6 +228,7 @@ func (w *World) arrive(e event) {
 func (w *World) receive(h *Host, e *event) {
 	w.received++
 	h.handling = true
+	e.unseal()
 	switch {
 	case w.Trace != nil:
 		w.Trace.receive(w.now, *e, func() (ignored string) { return w.take(h, e) })
@@ -257,6 +262,7 @@ func (w *World) send(from, to process.ID, packet retransmit.Packet) {
 		w.events.push(w.now, e)
 		return
 	}
+	w.seal(&e)
 	arrivals := w.driver.Message(from, to, packet)
 	if len(arrivals) == 0 {
 		w.Trace.lost(w.now, e, "link")

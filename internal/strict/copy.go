@@ -3,14 +3,15 @@ package strict
 import (
 	"reflect"
 
+	"paxon/process"
 	"paxon/register"
 )
 
 // Copy returns a record or message as a codec would: it shares no slice with the original, and no slice has
 // spare capacity. Nil stays nil, and empty stays empty.
 //
-// A register.Value stays shared, because it never changes. So does all that package wire refuses, such as a
-// map or an unexported field.
+// A register.Value or process.Signature stays shared, because it never changes. So does all that package wire
+// refuses, such as a map or an unexported field.
 func Copy(original any) any {
 	if _, plain := original.(register.Copy); plain {
 		return original
@@ -39,7 +40,11 @@ func hasSlice(v reflect.Value) bool {
 }
 
 func isMutableSlice(v reflect.Value) bool {
-	return v.Kind() == reflect.Slice && !v.IsNil() && v.Type() != reflect.TypeFor[register.Value]()
+	if v.Kind() != reflect.Slice || v.IsNil() {
+		return false
+	}
+	t := v.Type()
+	return t != reflect.TypeFor[register.Value]() && t != reflect.TypeFor[process.Signature]()
 }
 
 // detach replaces the slices of an addressable value by copies.

@@ -52,7 +52,8 @@ func (c Composition) Kills(r sim.Result) bool {
 func All() []Composition {
 	all := slices.Concat(paxos(), broadcasts(), ofWinter(), ofSummer(), ofFall(), ofQuorums(),
 		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers(),
-		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders(), ofChain())
+		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders(), ofChain(),
+		ofHost())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
 		all[i].Variant = all[i].Variant.WithAnyQuorums()
