@@ -96,7 +96,11 @@ func (s *Session) rigOf(u Subject) Rig {
 // steered gives each part of a variant a clock that names its timers, and lets ActElect overrule elections.
 func (s *Session) steered(v seasons.Variant) seasons.Variant {
 	named := func(h seasons.Host, part string) seasons.Host {
-		h.Clock = partClock{h.Clock, s.agenda, part}
+		clock := h.Clock
+		h.Clock = partClock{clock, s.agenda, part}
+		if recorded := s.schedule.Level == ""; recorded { // Its parts could read the time in the run.
+			h.Clock = process.KeepTime(h.Clock, clock)
+		}
 		return h
 	}
 	w := v

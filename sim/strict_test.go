@@ -101,10 +101,13 @@ func TestAScheduleKeepsTheOriginsOfItsRun(t *testing.T) {
 		require.Less(t, seed, c.Seeds)
 		recorded, _ = sim.Record(config, seed)
 	}
-	read, err := sim.ReadSchedule(strings.NewReader(written(t, recorded)))
+	shrunk, _, err := recorded.Minimal(c.Variant, 15, nil)
+	require.NoError(t, err)
+	read, err := sim.ReadSchedule(strings.NewReader(written(t, shrunk)))
 	require.NoError(t, err)
 	require.True(t, c.Kills(read.Play(c.Variant, nil)))
 	require.Nil(t, read.Play(seasons.Paxos(), nil).Violation)
+	require.True(t, c.Kills(read.Open(c.Variant, nil).Finish()))
 }
 
 func TestNoTimerTurnsTheTimeBack(t *testing.T) {
