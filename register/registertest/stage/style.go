@@ -21,7 +21,7 @@ type style struct {
 	instances int // The run uses so many instances.
 	stride    int // The number of a proposer's round grows by at most so much, unless the round overtakes.
 
-	// For each episode:
+	// These are drawn for each episode.
 	sameProposer percent // The proposer is that of the episode before.
 	resume       percent // No attempt begins. The messages that stayed behind go on.
 	overtake     percent // The round is above all others.
@@ -30,14 +30,14 @@ type style struct {
 	rival        percent // A second process proposes at the same time.
 	slowDisk     percent // The disk of one process is slow.
 
-	// After each episode:
+	// These are drawn after each episode.
 	cancel          percent // The proposer cancels its operations.
 	settle          percent // For each process: it settles some decided instances. Likewise: it forgets them.
 	restartProposer percent
 	restartAcceptor percent // It is the one with the slow disk, if there is one.
 	pause           percent // Timers fire and slow disks catch up, while no message arrives.
 
-	// For each hop:
+	// These are drawn for each hop.
 	narrow        percent // A later phase reaches only one process.
 	echo          percent // The old messages return that belong to the same hop of their own episode.
 	stray         percent // Some old messages of any hop return.
