@@ -44,6 +44,18 @@ type slot struct {
 	value any // A pointer.
 }
 
+// seed is that of a recorded run, from which the origins of its clocks follow. It may take all 64 bits.
+type seed uint64
+
+func (s *seed) read(text string) error {
+	n, err := strconv.ParseUint(text, 10, 64)
+	if err != nil {
+		return fmt.Errorf("%.30q: expected a number", text)
+	}
+	*s = seed(n)
+	return nil
+}
+
 func (l *Link) slots() []slot {
 	s, m := &l.Schedule, &l.Schedule.Limits
 	return []slot{
@@ -55,6 +67,7 @@ func (l *Link) slots() []slot {
 		{"level=", &s.Level},
 		{"n=", &s.Processes},
 		{"disks=", &s.Disks},
+		{"seed=", (*seed)(&s.Seed)},
 		{"faults=", &s.Duration},
 		{"bound=", &s.Bound},
 		{"events=", &s.Events},
@@ -244,6 +257,8 @@ func read(value any, text string) error {
 		return readList(v, text, ":", func(s *sim.Switch, text string) error { return read(s, text) })
 	case *[]string:
 		return readList(v, text, ":", func(s *string, text string) error { return read(s, text) })
+	case *seed:
+		return v.read(text)
 	case *process.ID:
 		text = strings.TrimPrefix(text, "p")
 	}
