@@ -11,6 +11,7 @@ import (
 	"paxon/register/registertest"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/seasons/summer"
 	"paxon/sim"
 )
 
@@ -28,6 +29,14 @@ func TestWholeAttemptsForgetInstances(t *testing.T) {
 	violated := conformance.Properties(registertest.Check(flawed, a))
 	require.Len(t, violated, 1)
 	require.Contains(t, a.Until, violated[0])
+}
+
+// On shared disks, a full window takes hundreds of events without any message.
+func TestAFullWindowOnSharedDisksMakesProgress(t *testing.T) {
+	v := compose(t, summer.Season())
+	a := registertest.Assumptions(v, 3, 3)
+	a.Layers, a.Seeds = []string{conformance.Attempts}, 500
+	registertest.Run(t, registertest.Of(v), a)
 }
 
 // inOrder demands each process's READs of instance 1 in order, each once.

@@ -25,7 +25,8 @@
 //   - Random runs that draw single messages (conformance.Seeds).
 //   - Random runs that draw whole attempts (conformance.Attempts): who proposes, who hears each phase, whose
 //     disk is slow, who restarts, and which old messages return. A process may get several inputs in one
-//     Turn. All attempts that commit in an instance must have one value, or CA of package consensus fails.
+//     Turn. Some runs fill a window of 16 instances. All attempts that commit in an instance must have one
+//     value, or CA of package consensus fails.
 //   - Crashes at each Put, before and after it is durable, and after a repeated request.
 //   - Hygiene.
 //   - Progress, at the end of every run, but only of some runs of whole attempts.

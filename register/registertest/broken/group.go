@@ -47,3 +47,28 @@ func (g *groupCommit) Turn() {
 
 func (*groupCommit) Receive(process.ID, noMessage) bool { return true }
 func (*groupCommit) Restarted(process.ID)               {}
+
+// fullQueue awaits at most mostAwaited fsyncs. It puts further records too, but acknowledges them at once.
+func fullQueue() registertest.Factory {
+	return stored(func(_ seasons.Host, d disk) disk { return &shortQueue{disk: d} })
+}
+
+const mostAwaited = 12
+
+type shortQueue struct {
+	disk
+	awaited int
+}
+
+func (q *shortQueue) Put(key uint64, c register.Copy, done func()) {
+	if q.awaited == mostAwaited {
+		q.disk.Put(key, c, nil)
+		done()
+		return
+	}
+	q.awaited++
+	q.disk.Put(key, c, func() {
+		q.awaited--
+		done()
+	})
+}

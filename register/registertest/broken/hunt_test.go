@@ -17,6 +17,7 @@ func TestHunt(t *testing.T) {
 	// A hunt draws single messages, each with a Turn of its own. restarts_test.go has the layers for these.
 	needWholeAttempts := []string{
 		"earlier-incarnation", "unchanged-value", "repeated-read", "one-dirty", "diskless-recovery",
+		"full-queue",
 	}
 	for _, part := range broken.Parts() {
 		if slices.Contains(needWholeAttempts, part.Name) {

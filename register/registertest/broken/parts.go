@@ -91,6 +91,8 @@ func restarts() []Part {
 		part("unchanged-value", "the new round of an unchanged value is not stored", "",
 			unchangedValue(), locks...),
 		part("repeated-read", "a repeated READ is answered during the fsync", "", repeatedRead(), locks...),
+		part("full-queue", "with 12 records in flight, a further fsync is not awaited", "",
+			fullQueue(), locks...),
 		group, recovering,
 	}
 }

@@ -49,7 +49,9 @@ func TestARepeatedReadNeedsDuplicates(t *testing.T) {
 }
 
 func TestWholeAttemptsFailWithASeedToReplay(t *testing.T) {
-	for _, name := range []string{"one-dirty", "earlier-incarnation", "unchanged-value", "ack-before-force"} {
+	for _, name := range []string{
+		"one-dirty", "full-queue", "earlier-incarnation", "unchanged-value", "ack-before-force",
+	} {
 		p := inLayer(t, name, conformance.Attempts)
 		found := onlyFailure(t, p)
 		_, err := fmt.Sscanf(found.Replay, "seed %d", &p.Assumptions.FirstSeed)

@@ -32,6 +32,7 @@ type story struct {
 	slow     process.ID   // Its disk is slow in this episode; 0 for none.
 	lone     process.ID   // It alone has heard a phase of the last episode; 0 for none.
 	due      []*message   // Of dueMessages.
+	stall    stall        // Zero unless the run is wide.
 }
 
 // wholeAttempts is one run of the layer Attempts.
@@ -41,6 +42,10 @@ func wholeAttempts(
 	const stream = 2 // The layer Seeds has stream 1.
 	s := &story{random: rand.New(rand.NewPCG(seed, stream)), minimal: minimal}
 	s.style = drawStyle(s.random, subject.Instances)
+	if subject.Instances > 1 && seed%wideEvery == wideEvery-1 {
+		subject.Instances = fullWindow
+		s.widen(a.Processes)
+	}
 	s.attempts = make([][]*Attempt, s.style.instances)
 	s.Stage = newStage(subject, a, s, seed, logging)
 	s.protect(s.play)
@@ -49,7 +54,7 @@ func wholeAttempts(
 
 func (s *story) play() {
 	proposer := s.anyone()
-	for range baseEpisodes + episodesPerInstance*s.style.instances {
+	for range s.style.episodes {
 		if s.failed() {
 			return
 		}

@@ -37,6 +37,9 @@ func (c circle) proposes(p process.ID) bool { return p == c.proposer || p == c.r
 
 // Disk is chooser. Shared disks are process 0, so they are slow when no process is.
 func (s *story) Disk(p process.ID) time.Duration {
+	if s.stall.strikes(p) {
+		return stallTime
+	}
 	if p == s.slow && s.happens(evenly) {
 		return time.Duration(1+s.random.IntN(mostHops)) * hopTime
 	}
@@ -144,7 +147,7 @@ func (s *story) deliver(due []*message) {
 func (s *story) elapse(d time.Duration) {
 	over := false
 	s.World.At(d, func() { over = true })
-	for n := 0; n < mostIdle && !over && !s.violated(); n++ {
+	for n := 0; n < mostIdle*s.window() && !over && !s.violated(); n++ {
 		s.World.Step()
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -182,7 +183,7 @@ func (s *Stage) arrive(i int, doubled bool) {
 		s.logf("receive %v %v %v", m.from, m.to, m.body)
 	}
 	s.World.Call(m.to, func() {
-		if !to.receive(m.from, m.body) && m.owed && !doubled {
+		if !to.receive(m.from, strict.Copy(m.body)) && m.owed && !doubled {
 			s.messages = append(s.messages, m) // It was rejected, and comes again.
 		} else {
 			m.owed = m.owed && doubled

@@ -10,7 +10,7 @@ import (
 	"paxon/register"
 )
 
-// Bounds of waiting for what must come.
+// Bounds of waiting for what must come, for each instance of the window.
 const (
 	mostSteps = 20000 // Events until nothing is left to happen.
 	mostIdle  = 256   // Events of storage and clocks without a message. More are ticks of an idle clock.
@@ -30,7 +30,7 @@ const all = 1 << 30
 // when done returns true or nothing is left to happen. Done may be nil.
 func (s *Stage) Run(done func() bool) {
 	idle := 0
-	for range mostSteps {
+	for range mostSteps * s.window() {
 		if s.failed() || done != nil && done() {
 			return
 		}
@@ -41,7 +41,7 @@ func (s *Stage) Run(done func() bool) {
 			m.doubled = m.doubled || again
 			s.arrive(i, again)
 			idle = 0
-		case idle < mostIdle && s.eventful():
+		case idle < mostIdle*s.window() && s.eventful():
 			s.World.Step()
 			idle++
 		default:

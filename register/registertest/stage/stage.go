@@ -189,7 +189,7 @@ func (s *Stage) build(h *sim.Host) sim.Actor {
 	m.net.constructing = true
 	v, offer := variant(s.assumptions), h.Offer()
 	offer.Options, offer.Witness = seasons.DefaultOptions(), s.Monitor.WatchFacts(p)
-	offer.Options.Limits.Window = 1
+	offer.Options.Limits.Window = uint64(s.window())
 	offer.Suspects = func(q process.ID) bool { return !s.IsUp(q) || s.isCut(q, p) }
 	if s.assumptions.Within != nil {
 		offer = v.Needs(offer)

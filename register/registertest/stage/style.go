@@ -19,6 +19,7 @@ const (
 // hide it. So each run has much of some kinds, and nothing of the rest.
 type style struct {
 	instances int // The run uses so many instances.
+	episodes  int // It has at most so many episodes.
 	stride    int // The number of a proposer's round grows by at most so much, unless the round overtakes.
 
 	// These are drawn for each episode.
@@ -48,8 +49,10 @@ type style struct {
 
 // drawStyle draws the style of a run. A value that is listed twice is twice as likely.
 func drawStyle(r *rand.Rand, instances int) style {
+	instances = oneOf(r, 1, 1, instances)
 	return style{
-		instances: oneOf(r, 1, 1, instances),
+		instances: instances,
+		episodes:  baseEpisodes + episodesPerInstance*instances,
 		stride:    oneOf(r, 1, 1, 4),
 
 		sameProposer: oneOf(r, never, evenly, mostly),
