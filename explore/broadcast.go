@@ -87,9 +87,6 @@ func Broadcast(v seasons.Variant, b BroadcastBounds) Model {
 		Processes: b.Processes, Crashes: b.Crashes, Recoveries: b.Recoveries,
 		Rounds: make([]int, max(len(b.Broadcasts), len(b.Elections), len(b.Beats))),
 	})
-	if m.Recoveries > 0 {
-		m.Dead = nil // An answer to an earlier incarnation tells of an instance to fill.
-	}
 	m.Build = func(h *Host) Part { return of.broadcaster(h, b) }
 	m.Leaders, m.Suspicions = b.Elections, max(0, cmp.Or(b.Suspicions, m.Suspicions))
 	for i := range b.Elections {

@@ -1,5 +1,5 @@
-// Package explore visits every state that a few processes can reach within bounds. It runs the code that
-// runs on real hosts, with every message, crash, fsync and timer at every possible time.
+// Package explore visits the states that a few processes can reach within bounds. It runs the code that
+// runs on real hosts, and chooses the order of messages, crashes, fsyncs and timers.
 //
 // Begin with toy_test.go, a model of 30 lines with a bug: p2 votes once, and p1 counts what arrives.
 // The search finds the shortest schedule that shows the bug, which is a message that arrives twice:
@@ -19,11 +19,12 @@
 //	schedule      the choices that lead from the first state to another, one line each
 //	observation   something that a part did and a property speaks of, such as a read that returns
 //	violation     an observation, or a part's state, that contradicts a property
-//	complete      said of a search that has visited every state within the bounds; a search that
-//	              reached a limit before that was cut
+//	complete      said of a search that has visited every state that its bounds and reductions leave;
+//	              a search that reached a limit before that was cut
 //	mark          something that must happen in some run; a complete search without it shows nothing
-//	reduction     a rule that leaves out choices, or takes several states for one, because they show
-//	              nothing new
+//	reduction     a rule that leaves out choices, or takes several states for one
+//	filter        Model.Dead or Model.Past: it drops late messages
+//	premise       that a dropped message has no effect; Run checks it, and else searches without the filters
 //	script        calls whose effects follow in one fixed order: the prologue before a search, and the
 //	              epilogue from each of its states
 //	scene         a prologue and some calls, for a search of a replicated machine
@@ -42,5 +43,5 @@
 // season. The files named with_*.go each belong to one season or capability.
 //
 // Package explore/setting describes searches in words, for commands and files. docs/explore.md lists the
-// searches that are complete, and docs/verification.md says what that promises.
+// searches that are complete, and docs/verification.md says what they assume.
 package explore

@@ -41,9 +41,7 @@ func Edit(v seasons.Variant, b EditBounds) Model {
 		_, decision := body.(tob.Decision)
 		return decision && to > active
 	}
-	if m.Recoveries == 0 {
-		m.Past = settled
-	}
+	m.Past = settled
 	m.Sometimes = []Mark{{"the configuration is delivered", func(o sim.Observation, _ bool) bool {
 		return o.Kind == sim.Deliver && tob.IsEdit(o.Value)
 	}}}
@@ -85,7 +83,7 @@ func (b EditBounds) build(h *Host, v seasons.Variant) Part {
 	return broadcasterOn(h, host, sim.WatchMembers(v, h.Observe), limits)
 }
 
-// settled is Model.Past for requests and decisions of instances that are delivered. They get no answer.
+// settled is Model.Past for requests and decisions of instances that are delivered. Most have no effect.
 func settled(p Part) func(m process.Message) bool {
 	next := p.(*broadcaster).tob.Next() //nolint:forcetypeassert // Built so.
 	return func(m process.Message) bool {

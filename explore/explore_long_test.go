@@ -11,7 +11,7 @@ import (
 )
 
 func TestPinned(t *testing.T) {
-	mostStates := sweep.Size[uint64](550_000, math.MaxUint64)
+	mostStates := sweep.Size[uint64](1_700_000, math.MaxUint64)
 	pinnedConsensus(t, fewStates+1, mostStates)
 }
 

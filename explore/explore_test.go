@@ -58,9 +58,9 @@ func pinnedConsensus(t *testing.T, least, most uint64) {
 		states, transitions uint64
 	}{
 		{"crash-stop", 9421, 79078},
-		{"paxos", 505528, 1859897},
-		{"winter", 149736, 1621151},
-		{"fall", 599789, 2227472},
+		{"paxos", 1606079, 5875000},
+		{"winter", 323286, 3647471},
+		{"fall", 2153072, 7974484},
 	} {
 		if pinned.states < least || pinned.states > most {
 			continue

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"paxon/internal/fixedrand"
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -161,6 +162,7 @@ func (n linksOf[M]) Send(to process.ID, m M) { n.post(outgoing{to: to, body: m})
 
 func (h *Host) post(o outgoing) {
 	if h.model.Lost == nil || !h.model.Lost(o.body) {
+		o.body = strict.Copy(o.body)
 		h.outbox = append(h.outbox, o)
 	}
 }
@@ -200,6 +202,9 @@ func (h *Host) take(in input, x *search) {
 		m := x.messages.at(in.a)
 		h.trace.receive(m)
 		h.receive(m.from, m.incarnation, m.body)
+	case late:
+		m := x.messages.at(in.a)
+		h.hand(m.from, m.body)
 	case durable:
 		h.store.commit(h)
 	case forced:
@@ -258,7 +263,7 @@ func (h *Host) turn(x *search) {
 // incarnation. With Model.Raw, none of that happens. The result is false if the part rejects the message.
 func (h *Host) receive(from process.ID, i process.Incarnation, body process.Message) bool {
 	if h.model.Raw {
-		return h.part.Receive(from, body)
+		return h.hand(from, body)
 	}
 	if i < h.known[from] {
 		return true
@@ -269,5 +274,10 @@ func (h *Host) receive(from process.ID, i process.Incarnation, body process.Mess
 			h.part.Restarted(from)
 		}
 	}
-	return body == nil || h.part.Receive(from, body)
+	return body == nil || h.hand(from, body)
+}
+
+// hand gives the part its own copy of a message, because all states of the search share the original.
+func (h *Host) hand(from process.ID, body process.Message) (accepted bool) {
+	return h.part.Receive(from, strict.Copy(body))
 }

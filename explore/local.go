@@ -33,13 +33,16 @@ type local struct {
 	past          func(m process.Message) bool // Nil for none.
 	leader        process.ID
 	suspected     map[process.ID]bool
-	known         map[process.ID]process.Incarnation
+	known         []process.Incarnation // By ID.
 	underWay      []Operation
 	disks         [][]diskRequest
 
 	live  atomic.Pointer[Host] // In this state, for one use.
 	mu    sync.Mutex
 	steps map[input]*step
+
+	dropping sync.Mutex // Guards dropped. A worker may hold mu for a whole step.
+	dropped  drops      // What a filter has dropped while the process was in this state.
 }
 
 // snapshot is what is left of a process that is down.
@@ -61,7 +64,8 @@ type input struct {
 	a, b uint32
 }
 
-type inputKind uint8
+// inputKind is as wide as the other fields of an input: a map hashes a key without padding faster.
+type inputKind uint32
 
 const (
 	receive inputKind = iota // a is the message.
@@ -76,6 +80,7 @@ const (
 	act     // a is its number in both scripts together.
 	end     // The epilogue is played. It is an input of all processes.
 	suspect // a is the process that is suspected from now on, or no longer.
+	late    // a is a dropped message. The check of the premise hands it to the part, past the links.
 )
 
 // onDisk is an input of kind disk.
@@ -91,6 +96,19 @@ type step struct {
 	sends []uint32 // Messages, to others and itself.
 	seen  []uint32 // Observations.
 	fault *sim.Violation
+	uses  atomic.Uint32 // It is 0 for a step that only the check of the premise has taken.
+}
+
+// The bits of step.uses.
+const (
+	byChoice uint32 = 1 << iota
+	byScript
+)
+
+func (s *step) use(by uint32) {
+	if s.uses.Load()&by == 0 { // Workers share the step, and a read costs them less than a write.
+		s.uses.Or(by)
+	}
 }
 
 // message is one that was sent.
@@ -163,7 +181,11 @@ func (x *search) perform(l *local, in input, trace *tracer) *step {
 		h = x.rebuild(l)
 	}
 	h.trace = trace
-	return x.outcome(l, in, h, protected(func() { h.take(in, x) }))
+	s := x.outcome(l, in, h, protected(func() { h.take(in, x) }))
+	if ignored := in.kind == late && s.to == l; ignored && !x.config.Twins {
+		l.live.Store(h) // The next late message needs no new host.
+	}
+	return s
 }
 
 // outcome is the step that an input has caused on a host.
@@ -267,7 +289,10 @@ func (x *search) localOf(from *local, in input, h *Host) *local {
 		puts: h.store.puts(), storing: len(h.store.pending),
 		forcing: len(h.history.pending), unforced: len(h.history.batches) - h.history.forced,
 		leader: h.leader, underWay: h.underWay, suspected: maps.Clone(h.suspected),
-		known: maps.Clone(h.known), disks: make([][]diskRequest, len(h.disks)),
+		known: make([]process.Incarnation, len(h.all)+1), disks: make([][]diskRequest, len(h.disks)),
+	}
+	for p, incarnation := range h.known {
+		l.known[p] = incarnation
 	}
 	for at, operations := range h.disks {
 		for _, o := range operations {
@@ -338,7 +363,7 @@ func (x *search) hashes(values ...any) []Hash {
 // causeOf is an input as a cause.
 func (x *search) causeOf(in input) cause {
 	switch in.kind {
-	case receive:
+	case receive, late:
 		return cause{x.messages.at(in.a).hashes}
 	case suspect: // The process is renamed with all others.
 		return cause{x.hashes(in.kind, process.ID(in.a))}

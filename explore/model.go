@@ -40,9 +40,11 @@ type Model struct {
 	// Disks is the number of disks that the processes share.
 	Disks int
 	// Calls are the requests that the users of each process may make, by ID − 1; a process without any has
-	// an empty list. Each is made at most once, by whatever incarnation. Calls may be left out, but not
-	// reordered.
+	// an empty list. Each is made at most once, by whatever incarnation, unless Anew is set. Calls may be
+	// left out, but not reordered.
 	Calls [][]Call
+	// Anew gives each incarnation all Calls of its process again. Registers and Consensus set it.
+	Anew bool
 	// Crashes and Recoveries are how many crashes and restarts there may be, of all processes together.
 	Crashes, Recoveries int
 	// Crashing is how many different processes may ever crash; negative for all.
@@ -97,7 +99,7 @@ type Model struct {
 	// Dead is called with each message that may still arrive, after each step of its receiver, if
 	// Reductions.Dead is set. The operations given are all that the receiver has under way. It returns true
 	// if the message can have no effect there, now or later: the search drops it. It may return false
-	// whenever it cannot tell. A nil Dead drops nothing.
+	// whenever it cannot tell. A nil Dead drops nothing. Run checks this premise: see Result.Heeded.
 	Dead func(m process.Message, underWay []Operation) bool
 	// Past is called with the part of a process after each of its steps. It returns a filter for messages to
 	// the process, as Dead is one, or nil for none. The filter must hold as well after a restart from what
@@ -106,6 +108,12 @@ type Model struct {
 	Past func(p Part) func(m process.Message) bool
 
 	liar *liarModel // Nil unless Lying has made the model.
+}
+
+// unfiltered is the model without its filters of dead messages.
+func (m Model) unfiltered() Model {
+	m.Dead, m.Past = nil, nil
+	return m
 }
 
 // Operation is an operation on a register that is under way at a process.
@@ -123,13 +131,15 @@ type Mark struct {
 	Seen func(o sim.Observation, recovered bool) bool
 }
 
-// Reductions are what a search leaves out because it shows nothing new. Each is off if false.
+// Reductions are what a search leaves out, so that it has fewer states. Each is off if false.
 type Reductions struct {
-	// Self makes a process receive its messages to itself before any other input, as real hosts do.
-	// Otherwise they arrive at any time, like those of others. So does an s-sent one after its rejection.
+	// Self makes a process receive its messages to itself before any other input. A real process may
+	// handle other inputs first, so this can hide a violation. Without Self, these messages arrive at any
+	// time, like those of others. So does an s-sent one after its rejection.
 	Self bool
-	// Dead drops the messages that Model.Dead and Model.Past report. It also drops those of an earlier
-	// incarnation to a process that has heard of a later one and cannot forget it.
+	// Dead drops the messages that Model.Dead and Model.Past report, unless one of them has an effect.
+	// It also drops those of an earlier incarnation to a process that has heard of a later one and cannot
+	// forget it.
 	Dead bool
 	// Storage makes what a process stores durable before its next input, unless the process crashes first.
 	// A slow fsync then shows as messages that arrive late. But answers during an fsync are not searched:

@@ -188,17 +188,17 @@ func TestRejectedMessageToItselfComesAgainIfItWasSSent(t *testing.T) {
 	}
 }
 
-// R1 does not hold for shared rounds, so no answer may be dropped on its grounds.
+// R1 does not hold for shared rounds, so an answer to the first use of a round may count for the second.
 func TestSharedRoundsKeepLateAnswers(t *testing.T) {
 	v := seasons.Paxos()
-	for _, c := range idle(v) {
-		require.NotNil(t, c.Model.Dead)
-	}
 	v.Relaxes = []seasons.Relaxation{seasons.SharedRounds}
-	for _, c := range idle(v) {
-		require.Nil(t, c.Model.Dead)
-		require.Nil(t, search(t, c).Violation)
-	}
-	m := explore.Consensus(v, explore.Bounds{Processes: 2, Rounds: []int{1}, Instances: 1})
-	require.Nil(t, search(t, explore.Config{Model: m, Reductions: explore.AllReductions()}).Violation)
+	m := explore.Registers(v, explore.Bounds{Processes: 2, Rounds: []int{1}, Instances: 1})
+	c := explore.Config{Model: m, Reductions: explore.AllReductions()}
+	once := search(t, c)
+	require.Nil(t, once.Violation)
+	require.Empty(t, once.Heeded)
+
+	m.Calls[0] = append(m.Calls[0], explore.Call{Name: "read in the round again", Do: m.Calls[0][0].Do})
+	c.States = 1000
+	require.NotEmpty(t, search(t, c).Heeded)
 }

@@ -21,8 +21,6 @@ type plan struct {
 	disks   int // Shared ones.
 	// suspicions is Model.Suspicions, unless the bounds ask for another number.
 	suspicions int
-	// dead is Model.Dead.
-	dead func(m process.Message, underWay []Operation) bool
 	// leads reports whether a process may be elected.
 	leads func(p process.ID) bool
 	// checkpoints says that heartbeats must report checkpoints, because acceptors without a history forget by
@@ -40,11 +38,8 @@ const sharedDisks = 3
 // planFor makes the plan of a variant.
 func planFor(v seasons.Variant) *plan {
 	p := &plan{
-		variant: v, suspicions: 1, dead: answered, leads: v.Roles.Proposes, checkpoints: v.Roles != nil,
+		variant: v, suspicions: 1, leads: v.Roles.Proposes, checkpoints: v.Roles != nil,
 		narrow: func(m Model, _ seasons.Variant, _ BroadcastBounds) Model { return m },
-	}
-	if slices.Contains(v.Relaxes, seasons.SharedRounds) {
-		p.dead = nil // A process may use a round twice, and then an answer to the first use counts.
 	}
 	if v.Disks {
 		p.disks = sharedDisks
@@ -72,7 +67,7 @@ func (p *plan) model(b Bounds) Model {
 	m := Model{
 		Processes: b.Processes, Volatile: v.Storage != seasons.Stable, Disks: p.disks,
 		Crashes: b.Crashes, Crashing: -1, Suspicions: p.suspicions,
-		Calls: make([][]Call, b.Processes), Dead: p.dead,
+		Calls: make([][]Call, b.Processes), Dead: answered,
 	}
 	m.Properties = func(only string) Properties {
 		unseen := sim.NewProperties(b.Processes)

@@ -78,7 +78,49 @@ func Replay(c Config, schedule []string, trace *sim.Trace) (_ *sim.Violation, er
 		return nil, err
 	}
 	defer func() { err = cmp.Or(refusal(recover()), err) }()
-	x := newSearch(c)
+	violation, missing := newSearch(bestReading(c, schedule)).replay(schedule, trace)
+	if missing != nil {
+		return nil, missing
+	}
+	return violation, nil
+}
+
+// bestReading is the first of the readings in which the most lines of a schedule are possible.
+func bestReading(c Config, schedule []string) Config {
+	all := readings(c)
+	if len(all) == 1 {
+		return c
+	}
+	best, furthest := c, 0
+	for _, reading := range all {
+		_, missing := newSearch(reading).replay(schedule, nil)
+		if missing == nil {
+			return reading
+		}
+		if missing.Line > furthest {
+			best, furthest = reading, missing.Line
+		}
+	}
+	return best
+}
+
+// readings are the searches that may have written a schedule. Run searches with or without the filters.
+// The releases up to ca14b2e5 lack Model.Anew.
+func readings(c Config) []Config {
+	all := []Config{c}
+	if c.Model.Dead != nil || c.Model.Past != nil {
+		unfiltered := c
+		unfiltered.Model = c.Model.unfiltered()
+		all = append(all, unfiltered)
+	}
+	if c.Model.Anew {
+		c.Model.Anew = false
+		all = append(all, readings(c)...)
+	}
+	return all
+}
+
+func (x *search) replay(schedule []string, trace *sim.Trace) (*sim.Violation, *ScheduleError) {
 	t := newTracer(trace, x.all)
 	s, violation := x.space.initial(t)
 	for i, line := range schedule {

@@ -134,6 +134,7 @@ func (p *player) choose(c choice) {
 	}
 	p.show(p.state, c, p.trace)
 	t := p.step(p.local(c.process), c.in)
+	t.use(byScript)
 	p.state[c.process-1], p.flying = t.to.id, append(p.flying, t.sends...)
 	p.violation = p.judge(p.state, t)
 }

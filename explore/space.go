@@ -23,4 +23,15 @@ type space interface {
 	compareTwins() error
 }
 
-func (x *search) localStates() int { return x.locals.size() }
+// localStates leaves out the states that only the check of the premise has reached.
+func (x *search) localStates() int {
+	reached := map[*local]bool{}
+	for _, l := range x.locals.all() {
+		for _, s := range l.steps {
+			if s.uses.Load() != 0 {
+				reached[l], reached[s.to] = true, true
+			}
+		}
+	}
+	return len(reached)
+}

@@ -2,7 +2,6 @@ package explore
 
 import (
 	"encoding/binary"
-	"fmt"
 	"math/bits"
 	"slices"
 
@@ -64,7 +63,7 @@ type choice struct {
 func (x *search) choices(s state, yield func(c choice)) {
 	b := budgetOf(s[x.at.budget])
 	for i, id := range s[:x.at.disks] {
-		if l := x.locals.at(id); x.reductions.Storage && l.puts+l.forcing > 0 {
+		if l := x.locals.at(id); x.awaitsStorage(l) {
 			x.storageChoices(l, b, func(kind inputKind, a, b uint32) {
 				yield(choice{process.ID(i + 1), input{kind, a, b}})
 			})
@@ -92,6 +91,9 @@ func (x *search) choices(s state, yield func(c choice)) {
 		yield(choice{1, input{kind: end}})
 	}
 }
+
+// awaitsStorage reports whether the reduction Storage keeps all other inputs from a process.
+func (x *search) awaitsStorage(l *local) bool { return x.reductions.Storage && l.puts+l.forcing > 0 }
 
 // storageChoices are that something becomes durable, or that the process crashes.
 func (x *search) storageChoices(l *local, b budget, can func(kind inputKind, a, b uint32)) {
@@ -188,6 +190,7 @@ func (x *search) after(s state, c choice, room state) (next state, violation *si
 	}
 	l := x.locals.at(s[c.process-1])
 	t := x.step(l, c.in)
+	t.use(byChoice)
 	next = append(slices.Grow(room[:0], len(s)+len(t.sends)), s[:x.at.messages]...)
 	next[c.process-1] = t.to.id
 	x.spend(next, l, c)
@@ -218,6 +221,9 @@ func (x *search) spend(next state, l *local, c choice) {
 	case crash:
 		b.crashes--
 		b.crashed |= 1 << c.process
+		if x.model.Anew && b.recoveries > 0 {
+			u.calls = 0
+		}
 	case start:
 		if l.incarnation > 0 {
 			b.recoveries--
@@ -252,15 +258,14 @@ func (x *search) disk(keys map[uint64]blocks) uint32 {
 // deliver adds the messages that a step sends to those sent before, without those that have become
 // pointless now that its process has moved on.
 func (x *search) deliver(next state, before []uint32, t *step) state {
-	b := budgetOf(next[x.at.budget])
 	for _, id := range before {
-		if m := x.messages.at(id); !x.pointless(m, t.to, b) {
+		if m := x.messages.at(id); m.to != t.to.process || !x.pointless(m, next) {
 			next = append(next, id)
 		}
 	}
 	for _, id := range t.sends {
 		m := x.messages.at(id)
-		if m.lostBy(x.model.Cut) || x.pointless(m, x.locals.at(next[m.to-1]), b) {
+		if m.lostBy(x.model.Cut) || x.pointless(m, next) {
 			continue
 		}
 		if i, sent := slices.BinarySearch(next[x.at.messages:], id); !sent {
@@ -270,12 +275,12 @@ func (x *search) deliver(next state, before []uint32, t *step) state {
 	return next
 }
 
-// pointless says whether a message can have no effect any more, now that a process is in state l.
-func (x *search) pointless(m *message, l *local, b budget) bool {
+// pointless says whether a message can have no effect any more in a state.
+func (x *search) pointless(m *message, s state) bool {
+	l := x.locals.at(s[m.to-1])
+	b := budgetOf(s[x.at.budget])
 	gone := !l.up && l.incarnation > 0 && b.recoveries == 0 // It will never start again.
 	switch {
-	case m.to != l.process:
-		return false
 	case m.from == m.to && (!l.up || m.incarnation < l.incarnation):
 		return true // What a process has sent itself is lost with it.
 	case !x.reductions.Dead:
@@ -283,9 +288,24 @@ func (x *search) pointless(m *message, l *local, b budget) bool {
 	case gone || l.up && m.incarnation < l.known[m.from] && !x.mayForget(l, b):
 		return true
 	}
-	// Past relies on stored state, and a crash may erase a Put in flight.
-	return m.body != nil && (l.past != nil && l.puts == 0 && l.past(m.body) ||
-		x.model.Dead != nil && x.model.Dead(m.body, l.underWay))
+	if !x.filtered(m, l) {
+		return false
+	}
+	receiver := userOf(s[x.at.users+int(m.to)-1])
+	l.drop(m.id, uint32(receiver.calls))
+	return true
+}
+
+// filtered reports whether a filter of the model takes a message for dead. premise.go checks that claim.
+func (x *search) filtered(m *message, l *local) bool {
+	if m.body == nil {
+		return false
+	}
+	stored := l.puts == 0 // Past relies on stored state, and a crash may erase a Put in flight.
+	if l.past != nil && stored && l.past(m.body) {
+		return true
+	}
+	return x.model.Dead != nil && x.model.Dead(m.body, l.underWay)
 }
 
 // mayForget says that a process may start again, and then has heard of nobody's restart.
@@ -337,67 +357,4 @@ func (x *search) hashNamed(s state, naming int, buf []byte) (Hash, []byte) {
 	}
 	add(sum)
 	return xxh3.Hash128(buf), buf
-}
-
-// text is a choice as a line of a schedule, which no two choices of a state share.
-func (x *search) text(s state, c choice) string {
-	text := x.inputText(x.locals.at(s[c.process-1]), c)
-	if c.in.kind != receive {
-		return text
-	}
-	m := x.messages.at(c.in.a)
-	for _, id := range s[x.at.messages:] {
-		if o := x.messages.at(id); o != m && o.to == m.to && o.String() == m.String() {
-			return fmt.Sprintf("%s (%08x)", text, uint32(m.hashes[0].Lo))
-		}
-	}
-	return text
-}
-
-func (x *search) inputText(l *local, c choice) string {
-	switch in := c.in; in.kind {
-	case receive:
-		return fmt.Sprintf("%v receives %v", c.process, x.messages.at(in.a))
-	case durable:
-		return fmt.Sprintf("%v has a record durable", c.process)
-	case forced:
-		return fmt.Sprintf("%v has its history done", c.process)
-	case call:
-		return fmt.Sprintf("%v is asked to %s", c.process, x.model.Calls[c.process-1][in.a].Name)
-	case lead:
-		return fmt.Sprintf("%v elects %v", c.process, process.ID(in.a))
-	case suspect:
-		p := process.ID(in.a)
-		return fmt.Sprintf("%v %s", c.process, suspicionText(p, !l.suspected[p]))
-	case fire:
-		if name := l.timers[in.a]; name != "" {
-			return fmt.Sprintf("%v does job %d: %s", c.process, in.a+1, name)
-		}
-		return fmt.Sprintf("%v has timer %d fire", c.process, in.a+1)
-	case disk:
-		return x.diskText(l, c)
-	case crash:
-		return fmt.Sprintf("%v crashes, %d of %d records and %d of %d batches survive",
-			c.process, in.a, l.storing, in.b, l.unforced)
-	case start:
-		return fmt.Sprintf("%v starts", c.process)
-	case act:
-		return fmt.Sprintf("%v plays act %d", c.process, in.a+1)
-	case end:
-		return "the epilogue is played"
-	}
-	panic(fmt.Sprintf("explore: an input of kind %d", c.in.kind))
-}
-
-func (x *search) diskText(l *local, c choice) string {
-	at, i := c.in.diskOperation()
-	r := l.disks[at][i]
-	what := "reads"
-	switch {
-	case r.block != nil && c.in.b == dropped:
-		what = "does not write"
-	case r.block != nil:
-		what = fmt.Sprintf("writes %v to", *r.block)
-	}
-	return fmt.Sprintf("%v %s block %d of disk %d", c.process, what, r.key, at+1)
 }

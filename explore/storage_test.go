@@ -32,6 +32,25 @@ func TestARecordSharesNoMemoryWithItsPart(t *testing.T) {
 	require.Nil(t, search(t, explore.Config{Model: m}).Violation)
 }
 
+func TestAMessageSharesNoMemoryWithAPart(t *testing.T) {
+	type words struct{ Of []string }
+	m := model(func(*explore.Host) explore.Part {
+		return &toy{receive: func(part *toy, _ process.ID, m process.Message) {
+			part.Heard = m.(words).Of
+			if part.Heard[0] != "sent" {
+				panic(part.Heard[0])
+			}
+			part.Heard[0] = "changed by the receiver"
+		}}
+	})
+	m.Calls[0] = []explore.Call{{Name: "send", Do: func(h *explore.Host) {
+		sent := words{[]string{"sent"}}
+		explore.Links[words](h).Send(2, sent)
+		sent.Of[0] = "changed by the sender"
+	}}}
+	require.Nil(t, search(t, explore.Config{Model: m}).Violation)
+}
+
 func TestStoredAfterTheStartFails(t *testing.T) {
 	m := model(func(h *explore.Host) explore.Part {
 		return &toy{receive: func(*toy, process.ID, process.Message) {

@@ -42,6 +42,23 @@ func (t *table[T]) intern(h Hash, create func(id uint32) *T) (id uint32, added b
 // at is the value of a number that intern has given.
 func (t *table[T]) at(id uint32) *T { return t.chunks[id/chunkSize].Load()[id%chunkSize] }
 
+// find gives the number of the value with a fingerprint, if there is one.
+func (t *table[T]) find(h Hash) (id uint32, found bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	id, found = t.known[h]
+	return id, found
+}
+
+// all lists the values, by number.
+func (t *table[T]) all() []*T {
+	values := make([]*T, t.size())
+	for id := range values {
+		values[id] = t.at(uint32(id))
+	}
+	return values
+}
+
 // size is how many values there are.
 func (t *table[T]) size() int {
 	t.mu.Lock()

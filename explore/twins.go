@@ -61,8 +61,7 @@ func (x *search) compare(pair twins, in input) (*twins, error) {
 	x.twins = nil
 	other := x.perform(pair.other, in, nil)
 	switch {
-	case known.to != other.to || !slices.Equal(known.sends, other.sends) ||
-		!slices.Equal(known.seen, other.seen) || (known.fault == nil) != (other.fault == nil):
+	case known.to != other.to || !sameOutput(known, other):
 		return nil, &TwinsError{
 			x.past(pair.known), x.past(pair.other),
 			x.inputText(pair.known, choice{pair.known.process, in}),

@@ -16,14 +16,15 @@ import (
 type Bounds struct {
 	Processes int
 	// Rounds is how many rounds each process, from p1 on, has in each instance to operate on the register
-	// or to propose. Processes beyond its end do neither.
+	// or to propose. Processes beyond its end do neither. A restarted process has its rounds again, from
+	// round 1 and with new values.
 	Rounds []int
 	// Instances is the number of registers.
 	Instances int
 	// Crashes and Recoveries bound how often processes crash and start again.
 	Crashes, Recoveries int
 	// AsPrinted restarts the rounds of consensus after a recovery, as Fig. 13 of the paper does: see trap 1
-	// (docs/traps.md).
+	// (docs/traps.md). Rounds then bounds the attempts of all incarnations together.
 	AsPrinted bool
 }
 
@@ -92,8 +93,7 @@ func (nowhere) Send(process.ID, retransmit.Packet) {
 	panic("explore: a part that is searched sends packets")
 }
 
-// answered is Model.Dead for answers to an operation that has ended. None can count later, because no round
-// is used twice.
+// answered is Model.Dead for answers to an operation that has ended. Most parts ignore these.
 func answered(m process.Message, underWay []Operation) bool {
 	var l register.Instance
 	var k register.Round
@@ -135,10 +135,19 @@ func round(h *Host, i int) register.Round {
 	return register.Round{Number: uint64(i), Process: h.Self(), Incarnation: h.Incarnation()}
 }
 
+// ownValue makes the value of a call differ from that of the same call in an earlier incarnation.
+func ownValue(h *Host, value register.Value) register.Value {
+	if !h.model.Anew || h.incarnation == 1 {
+		return value
+	}
+	return fmt.Appendf(nil, "%s/%d", []byte(value), h.incarnation)
+}
+
 // Registers is the model of a variant's registers. In each of its rounds, each proposer reads, and writes a
 // value of its own.
 func Registers(v seasons.Variant, b Bounds) Model {
 	m := planFor(v).model(b)
+	m.Anew = true
 	m.Build = func(h *Host) Part {
 		host := hostOf(h, v)
 		own := v.BuildOwn(host, Links[process.Message](h))
@@ -151,7 +160,7 @@ func Registers(v seasons.Variant, b Bounds) Model {
 				h.part.(reg).At(l).Read(round(h, i), func(register.Value, bool, register.Round) {})
 			}},
 			Call{fmt.Sprintf("write L%d in round %d", l, i), func(h *Host) {
-				h.part.(reg).At(l).Write(round(h, i), value, func(bool, register.Round) {})
+				h.part.(reg).At(l).Write(round(h, i), ownValue(h, value), func(bool, register.Round) {})
 			}})
 	})
 	m.Sometimes = []Mark{returns("a write commits", sim.ReturnWrite, committed)}
@@ -170,9 +179,7 @@ func Registers(v seasons.Variant, b Bounds) Model {
 // its own. With permission (Fall) it does so in a round with number 0.
 func Consensus(v seasons.Variant, b Bounds) Model {
 	m := planFor(v).model(b)
-	if b.AsPrinted {
-		m.Dead = nil // An answer to a round may be one to the same round after a recovery.
-	}
+	m.Anew = !b.AsPrinted
 	m.Build = func(h *Host) Part {
 		host := hostOf(h, v)
 		own := v.BuildOwn(host, Links[process.Message](h))
@@ -197,7 +204,7 @@ func Consensus(v seasons.Variant, b Bounds) Model {
 				if array.Permitted(l) {
 					k.Number = 0
 				}
-				array.At(l).Propose(k, value, func(register.Value, bool, register.Round) {})
+				array.At(l).Propose(k, ownValue(h, value), func(register.Value, bool, register.Round) {})
 			},
 		})
 	})

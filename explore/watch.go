@@ -15,8 +15,11 @@ type level struct {
 	taken         atomic.Int64 // May go beyond states.
 }
 
-// every is how often progress is told and the bounds are looked at, within a level too.
+// every is how often progress is told and the memory is looked at, within a level too.
 const every = 200 * time.Millisecond
+
+// interrupted is Result.Cut if the context has ended.
+const interrupted = "interrupted"
 
 // watched runs a search, tells how far it is, and ends it at a bound.
 func (x *search) watched(asked context.Context) (cut string) {
@@ -34,7 +37,7 @@ func (x *search) watched(asked context.Context) (cut string) {
 			case <-tick.C:
 			}
 			x.report()
-			if cut := x.cut(); cut != nil {
+			if cut := x.outOfMemory(); cut != nil {
 				end(cut)
 				return
 			}
@@ -46,18 +49,26 @@ func (x *search) watched(asked context.Context) (cut string) {
 	}()
 	cut = x.run(ctx)
 	if asked.Err() != nil && cut != "" {
-		return "interrupted"
+		return interrupted
 	}
 	return cut
 }
 
-// cut is the bound on states or memory that has been reached, nil for none.
+// cut is the limit that has been reached, nil for none.
 func (x *search) cut() error {
 	switch c := x.config; {
+	case c.Depth > 0 && x.depth >= c.Depth:
+		return fmt.Errorf("%d choices", c.Depth)
 	case x.full():
 		return fmt.Errorf("%d states", c.States)
-	case c.Bytes > 0 && inUse() > c.Bytes:
-		return errors.New(megabytes(c.Bytes))
+	}
+	return x.outOfMemory()
+}
+
+// outOfMemory is the limit on memory if that has been reached, or else nil.
+func (x *search) outOfMemory() error {
+	if limit := x.config.Bytes; limit > 0 && inUse() > limit {
+		return errors.New(megabytes(limit))
 	}
 	return nil
 }

@@ -35,9 +35,6 @@ func Lives(v seasons.Variant, b LifeBounds) Model {
 	if b.Fragile != 0 {
 		m.Fragile = []process.ID{b.Fragile}
 	}
-	if b.Fragile == last {
-		m.Dead = planFor(v).dead // No proposer restarts.
-	}
 	if b.Revived {
 		m.Prologue = []Act{
 			{Process: last, Crash: true, Start: true},

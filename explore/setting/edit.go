@@ -98,13 +98,13 @@ func ofEdits() []Row {
 	return []Row{
 		{editing("paxos", DefaultEdit, 4, 3, 1, 1), 3010, 6435, 27, false},
 		{editing("fall", DefaultEdit, 4, 3, 1, 1), 953, 1909, 21, false},
-		{editing("paxos", DefaultEdit, 4, 2, 1, 0, 1), 18510, 44407, 37, false},
-		{editing("fall", DefaultEdit, 4, 2, 1, 0, 1), 20469, 48904, 38, false},
-		{editing("paxos", "members=23", 3, 2, 1, 0, 1), 5125, 11428, 33, false},
-		{editing("fall", "members=23", 3, 2, 1, 0, 1), 2475, 5041, 31, false},
+		{editing("paxos", DefaultEdit, 4, 2, 1, 0, 1), 152305, 758994, 40, false},
+		{editing("fall", DefaultEdit, 4, 2, 1, 0, 1), 152468, 753844, 40, false},
+		{editing("paxos", "members=23", 3, 2, 1, 0, 1), 19578, 102875, 36, false},
+		{editing("fall", "members=23", 3, 2, 1, 0, 1), 7460, 34653, 33, false},
 		{editing("paxos", "members=13", 3, 2, 1, 1).crashing(), 7970, 25915, 38, false},
-		{editing("fall", "window=1", 2, 2, 2, 0, 1), 165355, 444017, 47, true},
-		{growing, 325817, 849920, 52, true},
+		{editing("fall", "window=1", 2, 2, 2, 0, 1), 963185, 5387906, 50, true},
+		{growing, 2223852, 12972690, 55, true},
 	}
 }
 

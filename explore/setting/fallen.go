@@ -29,8 +29,6 @@ func AllFallen() []Fallen {
 		f.Large = true
 		return f
 	}
-	begins := keyed("", 3, 1, "append,append")
-	begins.Without = []string{"dead"} // Late answers are to operations under way here.
 	deletes := func(changes string) Setting { return keyed("", 2, 0, changes).oneAccepts() }
 	return []Fallen{
 		fallen("disjoint-quorums", caspaxostest.Theorem1, 12, keyed("", 3, 0, "append;cas")),
@@ -40,7 +38,7 @@ func AllFallen() []Fallen {
 			keyed("", 2, 0, "append,append;append").waits(2)),
 		fallen("retries-blindly", caspaxostest.ExactlyOnce, 19, keyed("", 2, 0, "append;append").waits(1)),
 		fallen("late-answers", caspaxostest.Linearizability, 15, keyed("", 3, 1, "look,look;set")),
-		fallen("rounds-restart", caspaxostest.Ballots, 10, begins),
+		fallen("rounds-restart", caspaxostest.Ballots, 10, keyed("", 3, 1, "append,append")),
 		fallen("completes-twice", caspaxostest.DoneOnce, 9, keyed("", 2, 0, "append")),
 		fallen("removed-at-a-quorum", caspaxostest.Removal, 32, deletes("set,delete,collect;read")),
 		fallen("no-age-check", caspaxostest.Removal, 42, deletes("set;delete,collect,read")),

@@ -14,7 +14,7 @@ func ofGeneralized() []Row {
 		{offering("generalized=unique", 2, 1, 1, 1), 13933, 75214, 34, false},
 		{sealing(offering("generalized", 2, 2, 1)), 15369, 76953, 49, false},
 		{sealing(offering("generalized", 2, 1, 1, 1)), 203119, 1446461, 44, true},
-		{crashing, 90323, 543117, 37, true},
+		{crashing, 83043, 456739, 37, true},
 		{offering("generalized=seal-1", 2, 3, 2), 42306, 202238, 58, true},
 		{offering("generalized=seal-1+roles=pal.a.a", 3, 1, 1, 1), 315350, 1812624, 45, true},
 		{rivals, 63243, 640506, 36, true},

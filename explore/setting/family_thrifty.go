@@ -24,7 +24,7 @@ func ofThrifty() []Row {
 		{widening(lone("thrifty")), 30369, 111336, 26, false},
 		{one(Consensus, "hash", 0, 0, 1, 0, 1), 18909, 60088, 28, false},
 		{widening(one(Consensus, "hash", 0, 0, 1, 0, 1)), 209594, 751402, 34, true},
-		{one(Consensus, "hash", 1, 1, 1, 0, 1), 729582, 2859107, 33, true},
+		{one(Consensus, "hash", 1, 1, 1, 0, 1), 2192989, 8383483, 43, true},
 		{four, 807180, 3014460, 40, true},
 		{told(2, 0), 3027, 6749, 26, false},
 		{told(2, 1), 158840, 575844, 34, true},

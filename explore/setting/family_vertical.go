@@ -16,13 +16,13 @@ func ofVertical() []Row {
 		return s
 	}
 	return []Row{
-		{pair(Consensus, "vertical", 1, 1, 1), 19534, 93100, 39, false},
+		{pair(Consensus, "vertical", 1, 1, 1), 87199, 432010, 53, false},
 		{pair(Consensus, "vertical", 0, 2, 1), 25366, 145162, 50, false},
 		{pair(Consensus, "vertical", 0, 2, 2), 866027, 6329788, 69, true},
 		{timed, 1920, 9737, 45, false},
-		{one(Consensus, "vertical", 1, 1, 1), 18456, 56880, 26, false},
+		{one(Consensus, "vertical", 1, 1, 1), 358583, 1397540, 49, true},
 		{leaders(0, 2), 93621, 679162, 56, false},
-		{leaders(1, 1), 256117, 1466688, 46, true},
+		{leaders(1, 1), 256117, 1466496, 46, true},
 	}
 }
 

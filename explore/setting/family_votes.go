@@ -17,7 +17,7 @@ func ofVotes() []Row {
 		{permitted, 25576, 84166, 28, true},
 		{colliding("fast", 3, 1, 0), 22189, 139527, 22, false},
 		{colliding("fast=uncoordinated", 3, 1, 0), 4609, 37661, 24, false},
-		{colliding("fast", 2, 1, 1), 2974, 11837, 19, false},
+		{colliding("fast", 2, 1, 1), 2974, 11551, 19, false},
 		{colliding("fast", 2, 2, 0).votesLate(), 6585, 26353, 31, false},
 		{colliding("fast", 3, 2, 0), 295601, 2241437, 32, true},
 		{colliding("fast=uncoordinated", 3, 2, 0), 20289, 284461, 35, true},

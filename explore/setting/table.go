@@ -107,17 +107,17 @@ func Table() []Row {
 	table := []Row{
 		{one(Consensus, "crash-stop", 1, 0, 1, 1), 9421, 79078, 15, false},
 		{one(Consensus, "crash-stop", 1, 0, 2, 1), 129786, 1435300, 20, true},
-		{one(Consensus, "paxos", 1, 1, 1), 1854, 4715, 19, false},
-		{one(Consensus, "paxos", 1, 1, 1, 1), 505528, 1859897, 31, true},
-		{one(Consensus, "winter", 1, 1, 1, 1), 149736, 1621151, 20, true},
-		{one(Consensus, "summer", 1, 1, 1), 1122, 4620, 17, false},
+		{one(Consensus, "paxos", 1, 1, 1), 3189, 7946, 25, false},
+		{one(Consensus, "paxos", 1, 1, 1, 1), 1606079, 5875000, 38, true},
+		{one(Consensus, "winter", 1, 1, 1, 1), 323286, 3647471, 24, true},
+		{one(Consensus, "summer", 1, 1, 1), 6978, 32268, 29, false},
 		{one(Consensus, "summer", 0, 0, 1, 1), 118142, 594602, 26, true},
-		{one(Consensus, "fall", 1, 1, 1, 1), 599789, 2227472, 31, true},
+		{one(Consensus, "fall", 1, 1, 1, 1), 2153072, 7974484, 39, true},
 		{one(Register, "crash-stop", 1, 0, 1, 1), 44024, 372576, 17, false},
-		{one(Register, "paxos", 1, 1, 1), 4349, 11016, 20, false},
-		{one(Register, "winter", 1, 1, 1, 1), 882305, 9677583, 22, true},
-		{one(Register, "summer", 1, 1, 1), 3416, 15092, 19, false},
-		{one(Register, "fall", 1, 1, 1), 4349, 11016, 20, false},
+		{one(Register, "paxos", 1, 1, 1), 11232, 28085, 27, false},
+		{one(Register, "winter", 1, 1, 1, 1), 3662182, 44269160, 27, true},
+		{one(Register, "summer", 1, 1, 1), 40181, 213167, 31, false},
+		{one(Register, "fall", 1, 1, 1), 16449, 41811, 29, false},
 		{one(Consensus, "paxos", 1, 1, 2, 1), 9862619, 41391927, 40, true},
 		{one(Consensus, "summer", 1, 1, 1, 1), 1893081, 12694143, 30, true},
 		{one(Register, "paxos", 1, 1, 1, 1), 2787970, 10295491, 33, true},
@@ -140,7 +140,7 @@ func Table() []Row {
 	fast.Instances = 2
 	four := one(Consensus, "winter", 1, 1, 1)
 	four.Processes = 4
-	table = append(table, Row{fast, 569884, 1560314, 34, true}, Row{four, 3170, 35725, 17, false})
+	table = append(table, Row{fast, 3110753, 7699624, 49, true}, Row{four, 3988, 43827, 22, false})
 	return slices.Concat(table, changes(),
 		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(), ofCheap(),
 		ofGrant(), ofMencius(), ofRaft(), ofReads(), ofMachines(), ofEdits(), ofLiars())

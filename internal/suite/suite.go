@@ -21,6 +21,9 @@ func Search(
 ) (explore.Result, *conformance.Failure) {
 	r, err := Run(c)
 	report.Tried(max(1, int(r.States)) - 1) //nolint:gosec // Not many more than the bound.
+	if r.Heeded != "" {
+		report.Note(fmt.Sprintf("exhaustive, %s: searched again, with all late messages: %s", plan, r.Heeded))
+	}
 	switch {
 	case err != nil:
 		return r, Exhaustive(Deterministic, plan, err.Error())

@@ -18,7 +18,7 @@ func TestAllStatesOfOneRegion(t *testing.T) {
 		states uint64
 	}{
 		{explore.Bounds{Processes: 3, Rounds: []int{1, 1, 1}, Instances: 1}, 4491},
-		{explore.Bounds{Processes: 2, Rounds: []int{2, 1}, Instances: 1, Crashes: 1, Recoveries: 1}, 17531},
+		{explore.Bounds{Processes: 2, Rounds: []int{2, 1}, Instances: 1, Crashes: 1, Recoveries: 1}, 117589},
 		{explore.Bounds{Processes: 2, Rounds: []int{1, 1}, Instances: 2}, 105674},
 	} {
 		r := search(t, seasontest.Variant(t, "grant"), c.Bounds)

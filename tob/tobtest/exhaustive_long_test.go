@@ -30,5 +30,6 @@ func TestTheDefaultsFirstSearchCompletes(t *testing.T) {
 		return log.text
 	}
 	require.Contains(t, notes(100), "plan 1: the search is not complete: cut at 100 states")
-	require.NotContains(t, notes(0), "plan 1", "raise mostStates, and the comments that give its value")
+	require.NotContains(t, notes(0), "plan 1: the search is not complete",
+		"raise mostStates, and the comments that give its value")
 }
