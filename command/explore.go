@@ -20,7 +20,7 @@ func newExploreCommand(p cli.Program) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "explore",
 		Short: "Model-check a variant, within bounds",
-		Long: `Model-check a variant, within bounds. The search visits all states that a few
+		Long: `Model-check a variant, within bounds. The search visits the states that a few
 processes can reach, with every delay, loss and duplicate of a message. The flags
 set the bounds: how many proposals, rounds and crashes there are, and whether
 timers fire. Every safety property is checked in each state.
@@ -35,11 +35,12 @@ the types of message that were never sent, and the properties that were checked.
 docs/properties.md explains these. No search runs the failure detector, the leader
 election, or the catch-up on ordered links.
 
-The search is breadth-first, so the violation that it finds takes the fewest
-steps. It leaves a folder with these steps, their trace and diagram, and a test.
+The search is breadth-first, so a violation comes with the shortest searched
+schedule. It leaves a folder with its steps, their trace and diagram, and a test.
 
-To save time and memory, the search merges states that differ in nothing that
-matters. docs/verification.md explains these reductions.
+To save time and memory, reductions leave out some schedules. The reduction "dead"
+drops late messages. If one of them has an effect, the search runs again with all
+of them, and says so. docs/verification.md lists all that a search assumes.
 
 Exit status: 1 if a property is violated, or if something never happened in a
 complete search that must happen in some run.`,
@@ -81,7 +82,7 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 			"without this flag, a variant that changes the broadcast gets a search of that")
 	f.IntVar(&o.Proposers, "proposers", 2, "number of processes that propose, or use registers")
 	f.StringVar(&o.Text.Rounds, "rounds", "1", "number of rounds of each proposer, or a `LIST` such as 2,1; "+
-		"with --part broadcast the highest round")
+		"a restarted proposer has them again; with --part broadcast the highest round")
 	f.IntVar(&o.Instances, "instances", 1, "number of instances")
 	f.IntVar(&o.Crashes, "crashes", 0, "maximum number of crashes")
 	f.IntVar(&o.Recoveries, "recoveries", 0, "maximum number of restarts after a crash")

@@ -164,3 +164,20 @@ func TestExploreSuspicions(t *testing.T) {
 		require.Contains(t, problems, says)
 	}
 }
+
+func TestExploreNamesWhatItAssumes(t *testing.T) {
+	status, out, problems := explored(t.Context(), t, "--variant", "paxos", "--proposers", "1")
+	require.Zero(t, status, problems)
+	for _, omission := range []string{"(--without self)", "several inputs in one Turn", "Settle and Forget"} {
+		require.Contains(t, out, omission)
+	}
+	require.NotContains(t, out, "searched again")
+}
+
+// An answer to an earlier incarnation tells a broadcast of an instance to fill.
+func TestExploreSaysThatItHasSearchedAgain(t *testing.T) {
+	status, out, problems := explored(t.Context(), t, "--variant", "winter", "--part", "broadcast",
+		"--crashes", "1", "--recoveries", "1")
+	require.Zero(t, status, problems)
+	require.Contains(t, out, "\n  searched again, with all late messages: a late ack")
+}

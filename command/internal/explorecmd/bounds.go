@@ -9,8 +9,8 @@ import (
 	"paxon/explore/setting"
 )
 
-// bounds has a line with the bounds of a search, and one with what they leave out. Each omission names the
-// flags that go further.
+// bounds has a line with the bounds of a search, and one with what they leave out. An omission names the
+// flags that go further, if there are any.
 func (o *Options) bounds(c explore.Config) string {
 	m := c.Model
 	has, lacks := []string{count(m.Processes, "process", "processes")}, []string(nil)
@@ -46,13 +46,33 @@ func (o *Options) bounds(c explore.Config) string {
 	default:
 		has = append(has, "timers at any time")
 	}
-	if c.Reductions.Storage {
-		lacks = append(lacks, "answers during an fsync (--without storage)")
-	}
+	lacks = append(lacks, o.assumed(c.Reductions)...)
 	if o.result.Cut != "" {
 		lacks = append(lacks, "the states beyond the cut (--max-states, --max-depth, --max-memory)")
 	}
 	return fmt.Sprintf("  bounds: %s\n  left out: %s\n", strings.Join(has, ", "), wrap(lacks))
+}
+
+// assumed is what a search leaves out within its bounds. docs/verification.md has the whole list.
+func (o *Options) assumed(r explore.Reductions) (lacks []string) {
+	if o.Liar > 0 { // Its reductions have no flags.
+		return []string{"messages that arrive singly or during an fsync", "Settle and Forget"}
+	}
+	if r.Storage {
+		lacks = append(lacks, "answers during an fsync (--without storage)")
+	}
+	if r.Self {
+		lacks = append(lacks, "inputs that overtake a message to itself (--without self)")
+	}
+	lacks = append(lacks, "several inputs in one Turn")
+	switch o.Part {
+	case setting.Register, setting.Consensus:
+		lacks = append(lacks, "Settle and Forget")
+	case setting.Broadcast:
+		lacks = append(lacks, "most calls of Forget")
+	case setting.CASPaxos, setting.Machine: // Their requests and scenes say what they forget.
+	}
+	return lacks
 }
 
 // wrap joins phrases by commas, on indented lines that fit a terminal.

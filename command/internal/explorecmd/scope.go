@@ -59,10 +59,10 @@ func (o *Options) searches() ([]*Options, error) {
 	return all, nil
 }
 
-// withCrash is the same search with a crash and a restart. A complete one has 30 times the states, so it ends
-// early. It finds the violations that take few steps.
+// withCrash is the same search with a crash and a restart. A complete one has 100 times the states, so it
+// ends early. It finds the violations that take few steps.
 func (o *Options) withCrash() *Options {
-	const states = 25_000
+	const states = 50_000
 	with := *o
 	with.Crashes, with.Recoveries, with.crashes = 1, 1, true
 	with.States = min(cmp.Or(o.States, states), states)

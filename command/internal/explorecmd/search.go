@@ -109,6 +109,10 @@ func printResult(w io.Writer, r explore.Result) error {
 	_, err := fmt.Fprintf(w, "%s: %d states, %d transitions, depth %d, %d local states; %v, "+
 		"%.0f states/s, %d MB\n", end, r.States, r.Transitions, r.Depth, r.Locals,
 		r.Time.Round(time.Millisecond), float64(r.States)/r.Time.Seconds(), r.Bytes>>20)
+	if r.Heeded != "" {
+		_, said := fmt.Fprintf(w, "  searched again, with all late messages: %s\n", r.Heeded)
+		err = errors.Join(err, said)
+	}
 	if len(r.Never) > 0 && (r.Cut != "" || r.Violation != nil) {
 		_, said := fmt.Fprintf(w, "not seen until then: %s\n", strings.Join(r.Never, "; "))
 		err = errors.Join(err, said)
