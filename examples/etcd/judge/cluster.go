@@ -15,11 +15,14 @@ import (
 	"paxon/cmd/paxon/torture"
 	"paxon/internal/ports"
 	"paxon/internal/proxy"
+	"paxon/node/disks"
 	"paxon/process"
 )
 
 // smallImages makes a trial of seconds write images, truncate the history, and send images to those behind.
 const smallImages = "imageBytes: 8192\nprogressInterval: 100ms\nnode:\n  retainBytes: 4096\n"
+
+const clusterName = "etcd"
 
 // cluster is processes on this machine, with a proxy on each link.
 type cluster struct {
@@ -32,6 +35,7 @@ type cluster struct {
 	all     []*member // By their numbers, with those that may replace others.
 	serving []*member // One for each endpoint.
 	links   *torture.Proxies
+	disks   []string // The directories of the shared disks, if the variant has any.
 }
 
 // member is one process, across its starts.
@@ -52,7 +56,7 @@ type member struct {
 // newCluster prepares the first members and some more processes, and starts none. The caller must close it.
 func newCluster(o options, more int, settings string, fail func(error)) (*cluster, error) {
 	c := &cluster{options: o, settings: settings, fail: fail, links: torture.NewProxies()}
-	if err := c.connect(o.processes + more); err != nil {
+	if err := errors.Join(c.connect(o.processes+more), c.shareDisks()); err != nil {
 		c.close()
 		return nil, err
 	}
@@ -89,6 +93,19 @@ func (c *cluster) connect(processes int) error {
 	return nil
 }
 
+// shareDisks formats the shared disks of a built-in variant that needs them.
+func (c *cluster) shareDisks() error {
+	const count = 3
+	v, err := variantOf(c.variant)
+	if needed := err == nil && v.Disks && !v.Memory; !needed {
+		return nil
+	}
+	for i := range count {
+		c.disks = append(c.disks, filepath.Join(c.dir, fmt.Sprint("disk", i+1)))
+	}
+	return disks.Format(clusterName, c.disks)
+}
+
 // freePorts prefers a loopback address of its own. No other program then takes the port of a killed process.
 func freePorts(n int) ([]string, error) {
 	if free, err := ports.FreeAt(fmt.Sprintf("127.40.%d.%d", rand.N(256), 1+rand.N(254)), n); err == nil {
@@ -104,8 +121,14 @@ func (c *cluster) path(m *member, suffix string) string {
 func (c *cluster) configuration(m *member) string {
 	text := &strings.Builder{}
 	say(text, "listen: %s\njournal: %q", m.clients, c.path(m, fmt.Sprintf(".%d.journal", m.starts)))
-	say(text, "%s  cluster: etcd\n  process: %d\n  variant: %q", c.settings, m.id, c.variant)
+	say(text, "%s  cluster: %s\n  process: %d\n  variant: %q", c.settings, clusterName, m.id, c.variant)
 	say(text, "  dir: %q\n  listen: %s\n  api: %s", c.path(m, ""), m.links, m.operators)
+	if len(c.disks) > 0 {
+		say(text, "  disks:")
+	}
+	for _, disk := range c.disks {
+		say(text, "    - %q", disk)
+	}
 	say(text, "  join: %t\n  peers:", int(m.id) > c.processes)
 	var later []*member
 	for i, peer := range c.all {
