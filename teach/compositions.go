@@ -58,7 +58,7 @@ func (l Library) compositions() (all []Composition) {
 		all = append(all, c)
 	}
 	for _, broken := range flaws() {
-		if broken.Config().Edits == 0 {
+		if playable(broken) {
 			title, _ := protocol(soundLineage(broken))
 			text := "Broken on purpose: " + broken.Broken + "."
 			all = append(all, Composition{Name: broken.Variant.Name, Group: "Broken: " + title, Text: text})

@@ -61,11 +61,18 @@ func (l Library) Names() (names []string) {
 		names = append(names, e.Name)
 	}
 	for _, c := range flaws() {
-		if c.Config().Edits == 0 { // The page makes no edits.
+		if playable(c) {
 			names = append(names, c.Variant.Name)
 		}
 	}
 	return names
+}
+
+// playable reports whether the page can show a flaw. The page makes no edits. A part that its host refuses at
+// once leaves no run to look at.
+func playable(c flawed.Composition) bool {
+	refused := slices.Equal(c.Properties, []string{sim.NoPanic})
+	return c.Config().Edits == 0 && !refused
 }
 
 // Open begins the run of a schedule, before its first event.
