@@ -53,7 +53,7 @@ type Assumptions struct {
 	// and 8000 in Attempts.
 	Seeds int
 	// FirstSeed is the seed of the first random run of these layers. The others follow it. To replay a
-	// failure, set it to the seed of the failure, and Seeds to 1.
+	// failure, set it to the seed of the failure, Seeds to 1, and Layers to its layer.
 	FirstSeed uint64
 	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 10,000 states for a
 	// whole composition.
@@ -64,6 +64,8 @@ type Assumptions struct {
 	Until []string
 	// Tried hears of further runs, schedules or states that a layer has tried. It may be nil.
 	Tried func(layer string, more int)
+	// Noted hears each remark that is no failure, such as that a search was cut. It may be nil.
+	Noted func(text string)
 	// Unminimised makes a Hunt of registers or consensus return as soon as a property is violated. It then
 	// looks for no shorter run, and has no log.
 	Unminimised bool

@@ -79,7 +79,12 @@ func (r *Report) Add(f *Failure) {
 func (r *Report) Failures() []*Failure { return r.failures }
 
 // Note keeps a remark that is no failure, such as that a search was cut.
-func (r *Report) Note(text string) { r.notes = append(r.notes, text) }
+func (r *Report) Note(text string) {
+	r.notes = append(r.notes, text)
+	if r.assumptions.Noted != nil {
+		r.assumptions.Noted(text)
+	}
+}
 
 // Tell makes each failure an error of a test, which *testing.T is. It logs the notes if the test has Log.
 func (r *Report) Tell(t interface {

@@ -50,7 +50,7 @@ func below(a conformance.Assumptions) registertest.Factory {
 }
 
 // Run tests consensus over the registers of Assumptions.Within, or over Ours without those. Each property
-// that does not hold is an error of the test.
+// that does not hold is an error of the test. Run logs each search that is cut, or that runs again.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
 	RunOver(t, f, below(a), a)
@@ -61,6 +61,9 @@ func RunOver(
 	t *testing.T, f Factory, registers registertest.Factory, a conformance.Assumptions,
 ) {
 	t.Helper()
+	if a.Noted == nil {
+		a.Noted = func(text string) { t.Log(text) }
+	}
 	if err := CheckOver(f, registers, a); err != nil {
 		t.Error(err)
 	}

@@ -19,7 +19,7 @@
 //   - Scripts, among them the paper's Figures 1 and 2. In some, higher rounds write a committed value again
 //     to single copies, and each quorum then reads. In others, a process restarts at a chosen moment.
 //   - A bounded exhaustive search. The plain schedule always takes the first choice. The search plays all
-//     schedules that differ from it in one choice, then in two, up to a bound. It also visits all states
+//     schedules that differ from it in one choice, then in two, up to a bound. It also searches the states
 //     (package explore) of one process that operates, crashes and recovers, and of two that operate at the
 //     same time.
 //   - Random runs that draw single messages (conformance.Seeds).

@@ -35,8 +35,12 @@ func Of(v seasons.Variant) Factory {
 }
 
 // Run checks the registers and reports each property that does not hold as an error of the test.
+// It logs each search that is cut, or that runs again.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
+	if a.Noted == nil {
+		a.Noted = func(text string) { t.Log(text) }
+	}
 	if err := Check(f, a); err != nil {
 		t.Error(err)
 	}

@@ -60,3 +60,12 @@ func TestWholeAttemptsFailWithASeedToReplay(t *testing.T) {
 		require.Equal(t, found.Error(), onlyFailure(t, p).Error())
 	}
 }
+
+func TestASecondSearchIsNoted(t *testing.T) {
+	p := inLayer(t, "any-answer", conformance.Exhaustive)
+	notes := ""
+	p.Assumptions.Schedules = 1
+	p.Assumptions.Noted = func(text string) { notes += text }
+	onlyFailure(t, p)
+	require.Contains(t, notes, "searched again")
+}
