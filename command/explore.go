@@ -21,7 +21,7 @@ func newExploreCommand(p cli.Program) *cobra.Command {
 		Use:   "explore",
 		Short: "Model-check a variant, within bounds",
 		Long: `Model-check a variant, within bounds. The search visits the states that a few
-processes can reach, with every delay, loss and duplicate of a message. The flags
+processes can reach, with delayed, lost and duplicated messages. The flags
 set the bounds: how many proposals, rounds and crashes there are, and whether
 timers fire. Every safety property is checked in each state.
 
