@@ -13,7 +13,7 @@ func ofMachines() []Row {
 		{staged("paxos", "save", memory, 1), 48610, 235185, 50, true},
 		{staged("paxos", "save", durable, 1), 19383, 79302, 48, true},
 		{staged("paxos", "save", buffered, 1), 18477, 79597, 46, true},
-		{staged("paxos", "retry", durable, 1), 214160, 614715, 72, true},
+		{staged("paxos", "retry", durable, 1), 315110, 1225726, 74, true},
 		{staged("paxos", "retry", memory, 1), 957784, 4607042, 76, true},
 		{staged("paxos", "whole", memory, 1), 27235, 155545, 44, false},
 		{staged("paxos", "whole", durable, 1), 14837, 73467, 49, true},
