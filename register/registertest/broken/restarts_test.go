@@ -66,6 +66,6 @@ func TestASecondSearchIsNoted(t *testing.T) {
 	notes := ""
 	p.Assumptions.Schedules = 1
 	p.Assumptions.Noted = func(text string) { notes += text }
-	onlyFailure(t, p)
+	require.Equal(t, conformance.Exhaustive, onlyFailure(t, p).Layer)
 	require.Contains(t, notes, "searched again")
 }
