@@ -50,7 +50,7 @@ func below(a conformance.Assumptions) registertest.Factory {
 }
 
 // Run tests consensus over the registers of Assumptions.Within, or over Ours without those. Each property
-// that does not hold is an error of the test. Run logs each search that is cut, or that runs again.
+// that does not hold is an error of the test. Run logs each search of states that is cut or runs again.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
 	RunOver(t, f, below(a), a)

@@ -35,7 +35,7 @@ func Of(v seasons.Variant) Factory {
 }
 
 // Run checks the registers and reports each property that does not hold as an error of the test.
-// It logs each search that is cut, or that runs again.
+// It logs each search of states that is cut, or that runs again.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
 	if a.Noted == nil {

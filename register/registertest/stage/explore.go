@@ -60,7 +60,7 @@ func variant(a conformance.Assumptions) seasons.Variant {
 	return v
 }
 
-// explore visits all states of the models, and reports violations.
+// explore searches the states of the models, and reports violations.
 func (r report) explore(models []explore.Model) {
 	for i, m := range models {
 		if r.Over() {
