@@ -68,7 +68,8 @@ func (d *diskless) startAcceptor() {
 
 func (d *diskless) Settle(next register.Instance) {
 	d.Array.Settle(next)
-	if d.next = next; d.acceptor != nil {
+	d.next = next
+	if d.acceptor != nil {
 		d.acceptor.Settle(next)
 	}
 }

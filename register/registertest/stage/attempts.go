@@ -85,7 +85,8 @@ func (s *story) episode(proposer process.ID) {
 	if s.happens(s.style.slowDisk) {
 		s.slow = s.anyone()
 	}
-	if c.resumed = s.happens(s.style.resume); !c.resumed {
+	c.resumed = s.happens(s.style.resume)
+	if !c.resumed {
 		s.propose(proposer)
 	}
 	if s.happens(s.style.rival) {
@@ -211,7 +212,10 @@ func (s *story) demandAgreement() {
 			if !a.Committed {
 				continue
 			}
-			if first = cmp.Or(first, a); !bytes.Equal(a.Value, first.Value) {
+			if first == nil {
+				first = a
+			}
+			if !bytes.Equal(a.Value, first.Value) {
 				s.Fail(sim.ConsensusAgreement, "L%d: round %v has committed %v, but round %v has %v",
 					i+1, first.Round, first.Value, a.Round, a.Value)
 			}

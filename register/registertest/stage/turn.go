@@ -2,7 +2,8 @@ package stage
 
 // Turn is sim.Actor. The world calls it after each input.
 func (m *member) Turn() {
-	if m.turnHeld = m.net.stage.holding; !m.turnHeld {
+	m.turnHeld = m.net.stage.holding
+	if !m.turnHeld {
 		m.own.Turn()
 	}
 }
