@@ -53,7 +53,7 @@ func (n *Node) attach(v seasons.Variant) error {
 		with(&admission{node: n})
 	}
 	if v.Storage == seasons.Stable && v.Tap == nil { // A liar is not held to its own heartbeats.
-		with(&reminders{node: n, otherwise: replaceOrLeave(v)(n.id)})
+		with(&reminders{node: n, otherwise: n.config.replaceOrLeave(v)(n.id)})
 	}
 	if v.Recovers && v.Crashes != nil {
 		with(&lives{node: n})

@@ -10,8 +10,9 @@ import (
 // behind logs when this process cannot catch up any more, and when it can again. It belongs to the event
 // loop.
 type behind struct {
-	log  logrus.FieldLogger
-	left bool
+	log     logrus.FieldLogger
+	command string // It changes the members.
+	left    bool
 	// fence is the highest instance below which a read of the shared disks has found blocks dropped.
 	fence register.Instance
 }
@@ -35,8 +36,8 @@ func (b *behind) look(t *tob.TOB) {
 		b.log.Info("this process can catch up again: another one has the instances that it needs")
 		return
 	}
-	b.log.WithFields(logrus.Fields{"next": uint64(t.Next()), "first": uint64(first)}).Error(
-		"this process cannot catch up: the others have dropped the instances that it needs next, or cannot " +
-			"read them: start a process that still has them, or replace this one by " +
-			"\"paxon members replace\"")
+	b.log.WithFields(logrus.Fields{"next": uint64(t.Next()), "first": uint64(first)}).Errorf(
+		"this process cannot catch up: the others have dropped the instances that it needs next, or cannot "+
+			"read them: start a process that still has them, or replace this one by \"%s replace\"",
+		b.command)
 }

@@ -50,7 +50,8 @@ type Config struct {
 	// the address of an edit, and is tried before that of Peers. They add no process.
 	Addresses map[process.ID]string `yaml:"addresses"`
 	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
-	// then this process and at least one member.
+	// then this process and at least one member. The process may have the address of another one in Peers,
+	// which it replaces or which has left. Node.Edit refuses the address of a process that stays.
 	Join bool `yaml:"join"`
 	// JoinAs lets founders and later processes share one configuration. If Peers lacks this process, Joined
 	// adds it with this host:port, and sets Join. The functions that read a configuration call Joined.
@@ -121,6 +122,9 @@ type Config struct {
 	Options *seasons.Options `yaml:"-"`
 	// Storage has the options of the storage. The variant sets Volatile.
 	Storage storage.Options `yaml:"-"`
+	// MembersCommand is the command that errors and log lines name for a change of members, by default
+	// "paxon members".
+	MembersCommand string `yaml:"-"`
 	// Deliver is TO-Deliver: it is called, if it is set, with each message that is delivered after the start,
 	// in order. It runs on the event loop, so it must not block, nor call methods of the Node. A Cursor reads
 	// the messages from before the start. A payload must not be changed: the disk and the links share it.
@@ -281,6 +285,8 @@ func (c Config) checkJoin(variant seasons.Variant) error {
 	return wrong
 }
 
+func (c Config) membersCommand() string { return cmp.Or(c.MembersCommand, "paxon members") }
+
 func (c Config) checkPeers() error {
 	if len(c.Peers) == 0 {
 		return &ConfigError{
@@ -332,6 +338,9 @@ func (c Config) checkAddresses() error {
 		return err
 	}
 	for _, id := range c.ids() {
+		if id == c.Process && c.Join {
+			continue
+		}
 		key := fmt.Sprintf("peers: %d", id)
 		if err := check(key, c.Peers[id]); err != nil {
 			return err
@@ -340,6 +349,14 @@ func (c Config) checkAddresses() error {
 			return &ConfigError{
 				Key: key, Came: c.Peers[id], Expected: "the port that the process listens on, 1 to 65535",
 			}
+		}
+	}
+	if c.Join {
+		// Peers still lists the founder that this machine has run. Only an edit knows whether that one stays.
+		delete(user, c.Peers[c.Process])
+		delete(user, c.Listen)
+		if err := check(fmt.Sprintf("peers: %d", c.Process), c.Peers[c.Process]); err != nil {
+			return err
 		}
 	}
 	if err := c.checkCorrections(); err != nil {

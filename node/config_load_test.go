@@ -68,6 +68,26 @@ func TestJoinAs(t *testing.T) {
 	assert.Equal(t, map[process.ID]string{1: "a:1", 2: "b:1", 3: "c:1", 999: "d:1"}, later.Config.Peers)
 }
 
+func TestOnlyANewProcessMayHaveTheAddressOfAFounder(t *testing.T) {
+	for _, x := range []struct{ keys, refusal string }{
+		{keys: "process: 4, joinAs: 'b:1', peers: {1: 'a:1', 2: 'b:1'}"},
+		{keys: "process: 1, joinAs: 'b:1', peers: {2: 'a:1', 3: 'b:1'}"},
+		{keys: "process: 4, joinAs: 'a:1', peers: {1: 'a:1'}"},
+		{keys: "process: 4, joinAs: 'alias:1', listen: 'b:1', peers: {1: 'a:1', 2: 'b:1'}"},
+		{keys: "process: 4, join: true, peers: {1: 'a:1', 2: 'b:1', 4: 'b:1'}"},
+		{"process: 2, joinAs: 'a:1', peers: {1: 'a:1', 2: 'a:1'}", "not that of peers: 1"},
+		{"process: 4, joinAs: 'a:1', peers: {1: 'a:1', 2: 'a:1'}", "not that of peers: 1"},
+		{"process: 4, joinAs: 'a:1', api: 'a:1', peers: {1: 'a:1'}", "not that of peers: 4"},
+	} {
+		_, err := LoadConfigIn(nil, Source{File: writeConfig(t, "{cluster: c, dir: d, "+x.keys+"}")})
+		if x.refusal == "" {
+			assert.NoError(t, err, x.keys)
+		} else {
+			assert.ErrorContains(t, err, x.refusal, x.keys)
+		}
+	}
+}
+
 func TestJoinNeedsAMemberAndAVariantThatChanges(t *testing.T) {
 	c := Config{Cluster: "c", Dir: "d", Process: 4, Peers: map[process.ID]string{4: "d:1"}, Join: true}
 	require.ErrorContains(t, c.Check(), "join: no other process in peers")

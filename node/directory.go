@@ -130,12 +130,12 @@ func (r *running) recognize(
 }
 
 // replaceOrLeave returns the advice for a process of total order broadcast that has lost its directory.
-func replaceOrLeave(variant seasons.Variant) func(process.ID) string {
+func (c Config) replaceOrLeave(variant seasons.Variant) func(process.ID) string {
 	return func(p process.ID) string {
 		if variant.Fixed != "" {
 			return "leave it down: the members do not change here, and the others go on without it"
 		}
-		return replaceBy("paxon members", p)
+		return replaceBy(c.membersCommand(), p)
 	}
 }
 

@@ -275,12 +275,10 @@ func (n *Node) checkNewAddresses(e Edit, next tob.Configuration, staying []proce
 		for _, other := range staying {
 			_, given := e.Addresses[other]
 			there := links.Peers[other].Answered == address || other == n.id && n.config.own("") == address
-			rival := other != p && !inherits(next, p, other)
+			vacated := awaitsRemoval(next, other) && !there && !given
+			rival := other != p && !inherits(next, p, other) && !vacated
 			if rival && n.address(next, other) == address && (given || there || !confirmed) {
-				return &ConfigError{
-					Key: key, Came: address,
-					Expected: fmt.Sprintf("an address of its own, not that of %v", other),
-				}
+				return addressTaken(p, other, address, n.config.membersCommand())
 			}
 		}
 	}
@@ -292,6 +290,20 @@ func (n *Node) checkNewAddresses(e Edit, next tob.Configuration, staying []proce
 		}
 	}
 	return nil
+}
+
+// awaitsRemoval reports whether a member leaves the cluster once the change that waits is complete.
+func awaitsRemoval(c tob.Configuration, p process.ID) bool {
+	return slices.Contains(c.Members, p) && !slices.Contains(c.Goal(), p) && !slices.Contains(c.Learners, p)
+}
+
+// addressTaken is the error for an edit that gives a process the address of an owner that stays.
+func addressTaken(p, owner process.ID, address, command string) error {
+	return &ConfigError{
+		Key: fmt.Sprintf("members: %d", p), Came: address,
+		Expected: fmt.Sprintf("an address of its own, not that of %v: if %[1]v has lost its directory, "+
+			`replace %[1]v, or first run "%[2]s remove %[1]d"`, owner, command),
+	}
 }
 
 // maxAddress bounds an address in a configuration: the longest name of DNS, and a port.

@@ -179,6 +179,10 @@ func (r *Registers) edit(
 
 // beginEdit begins a change of members. It runs on the loop.
 func (r *Registers) beginEdit(m memberChange, done func(error)) {
+	if err := r.checkNewAddresses(m); err != nil {
+		done(err)
+		return
+	}
 	for _, id := range ascending(slices.Concat(r.loop.parts.Configuration().Members(), m.ids)) {
 		switch address, given := m.addresses[id]; {
 		case given:

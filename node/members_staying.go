@@ -1,8 +1,10 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -50,4 +52,39 @@ func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 		}
 	}
 	return nil
+}
+
+// checkNewAddresses returns a *ConfigError if a new process gets the address of one that stays. Members may
+// exchange their addresses, which they announce one at a time. It runs on the event loop.
+func (r *Registers) checkNewAddresses(m memberChange) error {
+	c := r.loop.parts.Configuration()
+	links := r.links.Stats()
+	for _, p := range slices.Sorted(maps.Keys(m.addresses)) {
+		if slices.Contains(c.Members(), p) {
+			continue
+		}
+		for _, other := range m.staying(c) {
+			present := cmp.Or(links.Peers[other].Answered, r.loop.book[other])
+			if other == r.id {
+				present = r.config.config().own(present)
+			}
+			if other != p && cmp.Or(m.addresses[other], present) == m.addresses[p] {
+				return addressTaken(p, other, m.addresses[p], kvMembers)
+			}
+		}
+	}
+	return nil
+}
+
+// staying returns processes that are sure to have a part after the change of a configuration.
+func (m memberChange) staying(c caspaxos.Configuration) []process.ID {
+	acceptors := m.edit.Goal(c)
+	setsAllProposers := m.of != nil
+	if setsAllProposers || len(c.Target) > 0 { // A change that waits may remove proposers too.
+		return acceptors
+	}
+	proposers := slices.DeleteFunc(slices.Clone(c.Proposers), func(p process.ID) bool {
+		return slices.Contains(m.edit.Remove, p) || slices.Contains(m.edit.Abstain, p)
+	})
+	return ascending(slices.Concat(acceptors, proposers))
 }

@@ -129,7 +129,7 @@ func Open(config Config) (opened *Node, err error) {
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
 		config: config, options: config.EffectiveOptions(), drain: drainTime, keeps: keepsHistory(variant),
-		otherwise: replaceOrLeave(variant),
+		otherwise: config.replaceOrLeave(variant),
 	}
 	if variant.Fixed != "" {
 		n.fixed = variant.Fits(tob.Configuration{})
@@ -153,7 +153,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		grown: &n.grown, room: n.room, log: n.leaderChanged, leave: n.leave, attachments: n.attachments,
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
-		behind:    behind{log: n.log},
+		behind:    behind{log: n.log, command: n.config.membersCommand()},
 		gaps:      gaps{post: n.inbox.post},
 		progress:  progress{node: n},
 		malformed: malformed{log: n.log},

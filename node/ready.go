@@ -122,7 +122,7 @@ func (n *Node) Ready(ctx context.Context) error {
 	if s.LeftBehind > 0 && n.loop.parts.TOB().Images {
 		return &StalledError{fmt.Sprintf("%v catches up by a snapshot: use another one for now", s.Process)}
 	}
-	if err := s.ready(); err != nil {
+	if err := s.ready(n.config.membersCommand()); err != nil {
 		return err
 	}
 	r, err := ask(ctx, n.running, n.report)
@@ -152,8 +152,8 @@ func (n *Node) reporting(
 	}
 }
 
-// ready returns why a process cannot serve, or nil.
-func (s Status) ready() error {
+// ready returns why a process cannot serve, or nil. The command is the one that changes the members.
+func (s Status) ready(command string) error {
 	c := s.Configuration
 	switch {
 	case s.outvoted != nil:
@@ -162,7 +162,7 @@ func (s Status) ready() error {
 		return &StalledError{fmt.Sprintf("%v is being removed from the cluster: use another one", s.Process)}
 	case !slices.Contains(c.Processes(), s.Process):
 		return &StalledError{fmt.Sprintf("%v waits to be added, or has not caught up to its addition: see "+
-			"paxon members", s.Process)}
+			"%s", s.Process, command)}
 	case c.Succeeds(s.Process) != 0:
 		return &StalledError{fmt.Sprintf("%v has not yet taken the place of %v, which has its name: the "+
 			"cluster lacks that voter until then", s.Process, c.Succeeds(s.Process))}
@@ -171,9 +171,9 @@ func (s Status) ready() error {
 	}
 	if s.LeftBehind > 0 {
 		return &StalledError{fmt.Sprintf("%v cannot catch up: it needs instance %d next, and the others "+
-			"have only those from %d on: replace it by \"paxon members replace\", unless a process that is "+
+			"have only those from %d on: replace it by \"%s replace\", unless a process that is "+
 			"down has that instance",
-			s.Process, s.NextBatch, s.LeftBehind)}
+			s.Process, s.NextBatch, s.LeftBehind, command)}
 	}
 	ahead := s.NextBatch + 1
 	for _, p := range s.Peers {

@@ -29,23 +29,23 @@ func TestReadyWithALeaderOnly(t *testing.T) {
 
 func TestReadyWhenItCanServe(t *testing.T) {
 	s := Status{Process: 1, Leader: 2, Peers: []Peer{{ID: 2}, {ID: 3}}}
-	require.ErrorContains(t, s.ready(), "p1 waits to be added")
+	require.ErrorContains(t, s.ready("paxon members"), "p1 waits to be added")
 	s.Configuration = tob.Configuration{Members: []process.ID{2, 3}, Leaving: []process.ID{1}}
-	require.ErrorContains(t, s.ready(), "p1 is being removed")
+	require.ErrorContains(t, s.ready("paxon members"), "p1 is being removed")
 	s.Configuration = tob.Configuration{
 		Members: []process.ID{2, 3}, Learners: []process.ID{1}, Limits: tob.Agreed{Window: 4},
 	}
-	require.ErrorContains(t, s.ready(), "not connected to the leader p2")
+	require.ErrorContains(t, s.ready("paxon members"), "not connected to the leader p2")
 	s.Peers[0].Connected = true
-	require.NoError(t, s.ready())
+	require.NoError(t, s.ready("paxon members"))
 	s.NextBatch, s.Peers[0].Next, s.CatchingUp = 10, 15, true
-	require.ErrorContains(t, s.ready(), "p1 catches up, and still lacks 5 instances")
+	require.ErrorContains(t, s.ready("paxon members"), "p1 catches up, and still lacks 5 instances")
 	s.Configuration.Members = []process.ID{1, 2, 3}
-	require.ErrorContains(t, s.ready(), "stop no other process")
+	require.ErrorContains(t, s.ready("paxon members"), "stop no other process")
 	s.CatchingUp = false
-	require.NoError(t, s.ready(), "its decisions are in flight")
+	require.NoError(t, s.ready("paxon members"), "its decisions are in flight")
 	s.LeftBehind = 7
-	require.ErrorContains(t, s.ready(), "cannot catch up")
+	require.ErrorContains(t, s.ready("paxon members"), "cannot catch up")
 	s.Leader = 0
-	require.ErrorIs(t, s.ready(), ErrNoLeader)
+	require.ErrorIs(t, s.ready("paxon members"), ErrNoLeader)
 }

@@ -85,7 +85,7 @@ func (c RegistersConfig) config() Config {
 	return Config{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Codec: c.Codec, Log: c.Log,
 		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
-		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses,
+		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses, Join: c.Join,
 	}
 }
 

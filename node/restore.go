@@ -186,8 +186,8 @@ func (n *Node) continuing(
 		own := uint64(crc32.ChecksumIEEE([]byte(n.storage.Directory())) >> 2)
 		t.NumberClients(1<<62 | (number>>18^own)<<32) // Each has room for 2³² clients.
 		if t.Replayed() {
-			n.log.Warn("an earlier build has added this process to a restored cluster, so it may skip " +
-				`other messages than the founders: replace it by "paxon members replace"`)
+			n.log.Warnf("an earlier build has added this process to a restored cluster, so it may skip "+
+				`other messages than the founders: replace it by "%s replace"`, n.config.membersCommand())
 		}
 		return t
 	}

@@ -138,7 +138,7 @@ func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
 	if slices.Contains(a.newest().Retired, p) {
 		return &removedError{process: p}
 	}
-	return a.node.admitLater(a, "paxon members", p, i)
+	return a.node.admitLater(a, a.node.config.membersCommand(), p, i)
 }
 
 func (a *admission) trails(i link.Introduction) bool { return i.Epoch > a.newest().Epoch }

@@ -58,7 +58,7 @@ func (c Config) checkDisksUnused() error {
 	case len(used) > 0:
 		return fmt.Errorf("node: the directory %s is new, but %v has used the shared disk %s before: %s; "+
 			"a new or restored cluster needs new disks",
-			c.Dir, c.Process, used[0], restore(replaceOrLeave(seasons.Variant{})(c.Process)))
+			c.Dir, c.Process, used[0], restore(c.replaceOrLeave(seasons.Variant{})(c.Process)))
 	case len(unread) >= process.Majority(len(c.Disks)) && !c.Join: // The members judge a joiner.
 		return fmt.Errorf("node: the directory %s is new, and the shared disks %v cannot be read: expected "+
 			"at least half of the disks, to see that %v has not used them: mount them, and start again",

@@ -203,8 +203,8 @@ func (l *Links) judge(h hello, stream bool) string {
 		return fmt.Sprintf("%v is in cluster %s, %v in cluster %s: check addresses and cluster names",
 			self, quoted(l.config.Cluster), h.From, quoted(h.Cluster))
 	case h.To != self:
-		return fmt.Sprintf("%v expects %v at this address, but it is %v's: check the addresses",
-			h.From, h.To, self)
+		return fmt.Sprintf("%v expects %v at this address, but it is %v's: check the addresses, "+
+			"unless %[3]v replaces %[2]v", h.From, h.To, self)
 	case h.From == self:
 		return fmt.Sprintf("%v is this process itself: give each process a number of its own", self)
 	case l.peer(h.From) == nil && (stream || l.config.Admit == nil || h.From == 0):

@@ -120,6 +120,7 @@ func (p *outgoing) dialTLS(conn net.Conn) error {
 		return err
 	}
 	if err = secure.Certifies(p.id); err != nil {
+		p.seldom.Store(false) // Another process has the address: see DialSeldom.
 		refuse(conn, err)
 	}
 	return err
