@@ -137,6 +137,7 @@ func TestKVOrderedMembers(t *testing.T) {
 	b.more()
 	assert.Equal(t, "members: 2 3 4 5\n", members("add", "4="+p.links[3]))
 	assert.Equal(t, "members: 2 4 5\n", members("remove", "3"))
+	assert.Contains(t, members("list"), "\nretired: 1 3\n")
 	removed := p.running[3]
 	delete(p.running, 3)
 	require.NoError(t, removed.Wait())
@@ -144,8 +145,9 @@ func TestKVOrderedMembers(t *testing.T) {
 	b.close(p, 2, 4, 5)
 
 	for expected, args := range map[string][]string{
-		"expected REMOVE 4": {"remove", "--proposer", "4"},
-		"p1":                {"add", "1=" + p.links[0]},
+		"expected REMOVE 4":           {"remove", "--proposer", "4"},
+		`"paxon kv members remove 4"`: {"add", "6=" + p.links[3]},
+		"p1":                          {"add", "1=" + p.links[0]},
 	} {
 		r := paxon(t, "", append([]string{"kv", "members", "--to", p.redis[1]}, args...)...)
 		assert.Equal(t, shell.StatusFailure, r.status)

@@ -298,5 +298,6 @@ func (c Config) broadcast() node.Config {
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join, Listen: c.Listen,
 		TLS: c.TLS, Log: c.Log, LogFormat: c.LogFormat, Logger: c.Logger, Storage: c.registers().Storage,
 		Preset: c.Preset, Timeouts: c.Timeouts, Limits: c.Limits, Addresses: c.Addresses,
+		MembersCommand: "paxon kv members",
 	}
 }

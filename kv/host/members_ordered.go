@@ -115,6 +115,9 @@ func progress(c tob.Configuration) []string {
 const silentTime = 4 * time.Second
 
 // listedOrdered is listed for the engine ordered. A learner that stays one is called a proposer.
+//
+// The last line has the retired numbers, if there are any, as in "retired 1,2,3". It has commas, because
+// released clients take each line of four words for a process.
 func listedOrdered(s node.Status) []string {
 	c := s.Configuration
 	lines := progress(c)
@@ -128,6 +131,9 @@ func listedOrdered(s node.Status) []string {
 			address, silent = s.Peers[i].Address, s.Peers[i].Silence >= silentTime
 		}
 		lines = append(lines, line(part, id, address, s.Process, s.Links, silent))
+	}
+	if len(c.Retired) > 0 {
+		lines = append(lines, "retired "+strings.ReplaceAll(ids(c.Retired), " ", ","))
 	}
 	return lines
 }

@@ -99,12 +99,13 @@ func parseID(s string) (id string, err error) {
 
 // membership is the answer to PAXON.MEMBERS.
 type membership struct {
-	epoch  uint64
-	target []string          // The members that the cluster is changing to, none if it is not changing.
-	parts  map[string]string // By ID: member, acceptor, proposer or none.
-	lines  []string          // One for each process.
-	phase  string            // The phase of a change at the process that answers, "" for none.
-	scan   string            // How many values were rewritten, of how many.
+	epoch   uint64
+	target  []string          // The members that the cluster is changing to, none if it is not changing.
+	parts   map[string]string // By ID: member, acceptor, proposer or none.
+	lines   []string          // One for each process.
+	phase   string            // The phase of a change at the process that answers, "" for none.
+	scan    string            // How many values were rewritten, of how many.
+	retired []string          // The numbers that the engine ordered never uses again.
 }
 
 // done reports whether the members are as wanted.
@@ -132,6 +133,8 @@ func parseMembership(lines []string) membership {
 			m.phase = strings.Join(fields[1:], " ")
 		case fields[0] == "rewritten":
 			m.scan = strings.Join(fields[1:], " ")
+		case fields[0] == "retired" && len(fields) == 2:
+			m.retired = strings.Split(fields[1], ",")
 		case fields[0] == "proposers": // Of the answer to a change.
 		case len(fields) == 4:
 			m.lines = append(m.lines, line)
@@ -192,7 +195,7 @@ func (m Members) ask(ctx context.Context, args ...any) ([]string, error) {
 		"give it by --to: %w", strings.Join(m.To, ", "), failed)
 }
 
-// List prints a line for each process.
+// List prints a line for each process, and the retired numbers.
 func (m Members) List(ctx context.Context, w io.Writer) error {
 	answer, err := m.ask(ctx, "LIST")
 	if err != nil {
@@ -206,6 +209,9 @@ func (m Members) List(ctx context.Context, w io.Writer) error {
 	for _, line := range now.lines {
 		f := strings.Fields(line)
 		cli.Say(w, "%3s  %-21s  %-8s  %s\n", f[1], f[2], f[0], f[3])
+	}
+	if len(now.retired) > 0 {
+		cli.Say(w, "retired: %s\n", strings.Join(now.retired, " "))
 	}
 	return nil
 }

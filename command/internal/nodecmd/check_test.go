@@ -88,6 +88,19 @@ func TestCheckLooksAtTheMachine(t *testing.T) {
 	}
 }
 
+func TestCheckAcceptsANewProcessOnTheMachineOfAFounder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, common := range []string{ofNode, ofStore, ofStore + "engine: ordered\n"} {
+		newcomer := common + "process: 4\njoinAs: c:1"
+		out, err := check(t, Check{KeysOnly: true}, common+"process: 1", newcomer)
+		require.NoError(t, err)
+		assert.NotContains(t, out, "Note:")
+		out, err = check(t, Check{KeysOnly: true}, common+"process: 3", newcomer)
+		require.NoError(t, err)
+		assert.Contains(t, out, "Note: 2.yaml has the address c:1, as 1.yaml has.")
+	}
+}
+
 func TestCheckComparesFiles(t *testing.T) {
 	t.Chdir(t.TempDir())
 	k := Check{KeysOnly: true, Environment: []string{"PAXON_PROCESS=1"}}

@@ -65,6 +65,7 @@ func compare(all []file) (notes []string, mistakes []error) {
 				}
 			}
 		}
+		notes = append(notes, f.notesOnAddress(all)...)
 		if i > 0 {
 			notes = append(notes, f.notesAgainst(all[0])...)
 		}
@@ -128,6 +129,22 @@ func (f file) notesAgainst(o file) (notes []string) {
 	if own, other := f.common.Preset, o.common.Preset; own != other {
 		notes = append(notes,
 			fmt.Sprintf("Note: %s has the preset %s, and %s has %s.", f.path, own, o.path, other))
+	}
+	return notes
+}
+
+// notesOnAddress names the files of other processes at the address of a new one. Files cannot tell which
+// processes stay, so that is no mistake.
+func (f file) notesOnAddress(all []file) (notes []string) {
+	if !f.common.Join {
+		return nil
+	}
+	address := f.common.Peers[f.common.Process]
+	for _, o := range all {
+		if o.common.Process != f.common.Process && o.common.Peers[o.common.Process] == address {
+			notes = append(notes, fmt.Sprintf("Note: %s has the address %s, as %s has. Only one of the two "+
+				"processes can stay in the cluster.", f.path, address, o.path))
+		}
 	}
 	return notes
 }
