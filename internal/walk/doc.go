@@ -60,7 +60,7 @@
 //
 // The operator keeps the rules of the manual. A majority keeps its disks, and one replica its state. The file
 // of a process that has moved has the addresses of all others. A newcomer's file may list only founders that
-// have left.
+// have left. A newcomer that replaces a lost process mostly keeps its address: see same_machine.go.
 //
 // The variants are those that the catalog lists with the grade experimental or production. Each runs as plain
 // broadcast and under a machine. Its own quorums take the place of majorities in the properties. The file

@@ -38,6 +38,9 @@ func (o *operator) canEdit(s Step) bool {
 	case Learn:
 		return fresh(s.P) && s.N != Known || member && s.N == Known && len(goal) > 1
 	case Replace:
+		if s.SameMachine && !o.vacant(s.P) {
+			return false
+		}
 		learner := slices.Contains(without(o.now.Learners, slices.Concat(goal, o.now.Members)...), s.Q)
 		return slices.Contains(goal, s.P) && (fresh(s.Q) && s.N != Known || learner && s.N == Known)
 	case ReplaceAll:
@@ -127,7 +130,7 @@ func (o *operator) prepare(s Step) (e node.Edit) {
 	case Learn:
 		e.Learn, e.Addresses = p, o.welcome(s.P, s.N)
 	case Replace:
-		e.Remove, e.Add, e.Addresses = p, []process.ID{s.Q}, o.welcome(s.Q, s.N)
+		e.Remove, e.Add, e.Addresses = p, []process.ID{s.Q}, o.welcomeSuccessor(s)
 	case ReplaceAll:
 		e.Remove, e.Add = o.now.Members, o.relief(s)
 		e.Addresses = o.welcomeAll(e.Add, s.N)

@@ -91,6 +91,7 @@ type host struct {
 
 	started  bool // It has run.
 	gone     bool // Its directory is deleted.
+	reused   bool // A newcomer has taken over its address.
 	wasDown  bool // It was stopped at some time, so it may be left behind.
 	missed   bool // It was down during a Flood.
 	proven   bool // It has served since its start.
@@ -269,6 +270,9 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		} else {
 			c.Addresses[p] = address
 		}
+	}
+	if c.Join {
+		joinAs(c, h.address)
 	}
 	if o.origin != nil {
 		c.Cluster = o.origin.cluster

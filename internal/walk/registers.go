@@ -57,6 +57,7 @@ type post struct {
 	*node.Registers // Nil while it is down.
 
 	id            process.ID
+	address       string
 	started, gone bool
 	emptied       bool // It starts on another directory.
 	stalled       bool
@@ -136,7 +137,9 @@ func (k *keeper) found(founders int, origin *stock) {
 	for range founders {
 		k.goal = append(k.goal, k.newPost().id)
 	}
-	config := nodetest.Config{Processes: founders, Spares: lastID - founders, OpenRegisters: k.open}
+	config := nodetest.Config{
+		Processes: founders, Spares: lastID - founders, Configure: k.configure, OpenRegisters: k.open,
+	}
 	if k.Thin > 0 {
 		config.Bandwidth = func(process.ID) (up, down int64) { return int64(k.Thin), int64(k.Thin) }
 	}
@@ -147,7 +150,7 @@ func (k *keeper) found(founders int, origin *stock) {
 func (s *shop) fresh() process.ID { return process.ID(len(s.posts) + 1) }
 
 func (s *shop) newPost() *post {
-	p := &post{id: s.fresh()}
+	p := &post{id: s.fresh(), address: nodetest.Address(s.fresh())}
 	s.posts = append(s.posts, p)
 	return p
 }
@@ -170,7 +173,14 @@ func (s *shop) those(quality func(*post) bool) (ids []process.ID) {
 	return ids
 }
 
-// open starts a process. Its peers are the founders, as the manual says.
+// configure writes the file of a newcomer. Its peers are the founders, as the manual says.
+func (s *shop) configure(id process.ID, c *node.Config) {
+	if c.Join {
+		joinAs(c, s.post(id).address)
+	}
+}
+
+// open starts a process.
 func (s *shop) open(c node.RegistersConfig) (_ *node.Registers, err error) {
 	p := s.post(c.Process)
 	if c.Preset = node.WAN; p.emptied {

@@ -36,7 +36,7 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}
-	return judgeSteps(playRegisters(t, s, d.nextOnRegisters))
+	return judgeSteps(playRegisters(t, s, d.keepingMachinesOnRegisters(seed)))
 }
 
 func registersWeights() []int {

@@ -11,7 +11,6 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/node"
-	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -78,6 +77,9 @@ func (k *keeper) can(s Step) bool {
 	case Add, Learn:
 		return edits && s.P == k.fresh() && s.P <= lastID && len(k.now.Members()) < 6
 	case Replace:
+		if s.SameMachine && !k.vacant(s.P) {
+			return false
+		}
 		return edits && s.Q == k.fresh() && s.Q <= lastID && slices.Contains(k.goal, s.P)
 	case Remove:
 		return edits && member && len(without(k.goal, s.P)) > 0
@@ -293,10 +295,13 @@ func (k *keeper) command(s Step) (e node.Edit) {
 		return e
 	}
 	id := k.newPost().id
+	if s.SameMachine {
+		k.post(id).address = k.post(s.P).address
+	}
 	if s.N != Late {
 		k.cluster.Start(id)
 	}
-	if e.Addresses = map[process.ID]string{id: nodetest.Address(id)}; s.Do == Learn {
+	if e.Addresses = map[process.ID]string{id: k.post(id).address}; s.Do == Learn {
 		e.Propose = []process.ID{id}
 	} else {
 		e.Add = []process.ID{id}

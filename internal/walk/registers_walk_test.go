@@ -20,6 +20,7 @@ func registerWalks(t *testing.T, first, count uint64) map[walk.Kind]int {
 	for seed := first; seed < first+count; seed++ {
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.DrawRegisters(t, seed)
+		logSameMachine(t, seed, script)
 		for _, step := range script.Steps {
 			taken[step.Do]++
 		}

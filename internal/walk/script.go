@@ -121,7 +121,7 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d, s := begin(seed, variants(), variant)
-	return judgeSteps(play(t, s, d.next))
+	return judgeSteps(play(t, s, d.keepingMachines(seed)))
 }
 
 // judgeSteps adds OW20 to the result of a drawn walk.

@@ -96,6 +96,8 @@ type Step struct {
 	Busy time.Duration
 	// Away is how long each process of a Cycle is down before a client writes. With 0 the cluster is idle.
 	Away time.Duration
+	// SameMachine gives the newcomer of a Replace the address of P, which has lost its disk.
+	SameMachine bool
 }
 
 // String tells an operator what to do.
@@ -179,6 +181,9 @@ func (s Step) command() string {
 	}
 	if s.N == Mistyped {
 		address = "TYPO"
+	}
+	if s.SameMachine {
+		address = fmt.Sprintf("ADDRESS-OF-%d", s.P)
 	}
 	const members = "paxon members "
 	move := fmt.Sprintf("stop %v; %sadd %d=NEW", s.P, members, s.P)

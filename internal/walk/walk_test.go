@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"paxon/internal/walk"
@@ -41,6 +42,7 @@ func walks(t *testing.T, seeds []uint64, variant string) map[walk.Kind]int {
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed, variant)
+		logSameMachine(t, seed, script)
 		for _, step := range script.Steps {
 			taken[step.Do]++
 		}
@@ -66,5 +68,12 @@ func requireEachKind(t *testing.T, taken map[walk.Kind]int) {
 		if taken[kind] == 0 {
 			t.Errorf("no walk has a step such as %q: add a seed that has one", example)
 		}
+	}
+}
+
+func logSameMachine(t *testing.T, seed uint64, script walk.Script) {
+	t.Helper()
+	if slices.ContainsFunc(script.Steps, func(s walk.Step) bool { return s.SameMachine }) {
+		t.Logf("seed %d has a replacement that keeps the address", seed)
 	}
 }
