@@ -30,12 +30,25 @@ func joinAs(c *node.Config, address string) {
 // replacesByManual reports whether a step is a replacement whose newcomer has a copy of a founder's file.
 func (s Step) replacesByManual() bool { return s.Do == Replace && (s.N == Comes || s.N == Late) }
 
-// keepingMachines is next, with some replacements on the same machine.
+// keepingMachines is next, with some replacements on the same machine. Every sixth walk begins with one, if
+// its founders can spare a disk.
 func (d *drawer) keepingMachines(seed uint64) func(*operator) (Step, bool) {
 	chance := rand.New(rand.NewPCG(seed, machineStream))
+	beginsWithOne := seed%6 == 5
 	return func(o *operator) (Step, bool) {
+		if beginsWithOne {
+			beginsWithOne = false
+			founder := process.ID(1 + chance.IntN(o.founders))
+			loss := Step{Do: Lose, P: founder}
+			replacement := Step{Do: Replace, P: founder, Q: o.fresh()}
+			if len(d.ahead) == 0 && o.can(loss) && o.can(replacement) {
+				replacement.SameMachine = true
+				d.ahead = []Step{replacement}
+				return loss, true
+			}
+		}
 		s, more := d.next(o)
-		if !s.replacesByManual() {
+		if s.SameMachine || !s.replacesByManual() {
 			return s, more
 		}
 		if loss := (Step{Do: Lose, P: s.P}); o.can(loss) && chance.Float64() < lossChance {
