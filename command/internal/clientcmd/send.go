@@ -4,11 +4,13 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"iter"
 	"time"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/internal/wait"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -53,6 +55,7 @@ func (o Send) Lines(ctx context.Context, in io.Reader, out io.Writer, note Note)
 type gateway interface {
 	NewClient(ctx context.Context) (tob.Client, error)
 	BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, error)
+	Deliveries(ctx context.Context, from tob.Position, follow bool) iter.Seq2[client.Delivery, error]
 }
 
 // sender broadcasts as one client: through the first process that answers, or with a key through all.
@@ -69,6 +72,12 @@ type sender struct {
 	named     bool
 	sequence  uint64 // Of the next message.
 	doubted   uint64 // The messages from the next one up to this one may have been delivered.
+
+	// These are for a client that expires.
+	given    bool              // The user has named the client, so any message may be a retry.
+	renewals int               // How many clients have expired since the last delivery.
+	answered time.Time         // When the last position or client has come.
+	earliest register.Instance // No earlier instance has an unanswered message.
 
 	// These are for streams.
 	longest  map[int]int             // The longest payload that each process has delivered, by its index.
@@ -96,6 +105,7 @@ func (o Send) sender(note Note) (*sender, error) {
 			return nil, cli.Usagef("--client: %w", err)
 		}
 		s.name, s.named, s.sequence = name, true, o.Sequence
+		s.given = true
 	}
 	var err error
 	if s.processes, err = o.pinned(); err == nil {
@@ -131,10 +141,18 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 			return err
 		}
 		s.named = true
+		s.answered = time.Now()
 	}
 	streamed := s.doubt()
 	var at tob.Position
+	var retried bool // An attempt before the last one may have delivered the message.
 	err := s.try(ctx, func(ctx context.Context, c gateway) (err error) {
+		if s.wasQuiet() {
+			if err := s.skipPause(ctx, c); err != nil {
+				return err
+			}
+		}
+		retried = s.doubt()
 		at, err = c.BroadcastAs(ctx, tob.Broadcast{
 			Client: s.name, Sequence: s.sequence, Payload: payload,
 		})
@@ -143,6 +161,9 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 		}
 		return err
 	})
+	if refusedAs(err, tob.Expired.String()) && !retried && s.dropExpired(ctx) {
+		return s.send(ctx, payload, w)
+	}
 	unsigned := refusedAs(err, tob.Unsigned.String()) // Only another process can sign the message.
 	switch {
 	case refusedAs(err, tob.Forgotten.String()):
@@ -161,8 +182,15 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 		s.last, s.longest[s.at] = at, max(s.longest[s.at], len(payload))
 		_, err = fmt.Fprintln(w, at)
 	}
-	s.sequence++
+	s.advance()
 	return err
+}
+
+// advance goes on behind a message that is delivered.
+func (s *sender) advance() {
+	s.sequence++
+	s.renewals = 0
+	s.answered = time.Now()
 }
 
 // doubt reports whether the next message may have been delivered.

@@ -25,18 +25,22 @@ const deliveredBefore = "delivered before"
 func (s *sender) batch(ctx context.Context, lines [][]byte, w io.Writer) error {
 	for streaming := s.sign == nil; len(lines) > 0; {
 		n := s.streamable(lines)
-		if !streaming || n < fewestStreamed {
+		needsClient := !s.named || s.wasQuiet() // Only send asks for one.
+		if !streaming || n < fewestStreamed || needsClient {
 			if err := s.send(ctx, lines[0], w); err != nil {
 				return err
 			}
 			lines = lines[1:]
 			continue
 		}
-		answers := s.stream(ctx, lines[:n])
+		retried := s.doubt()
+		answers, expired := s.stream(ctx, lines[:n])
 		if err := s.print(answers, w); err != nil {
 			return err
 		}
-		streaming, lines = len(answers) == n, lines[len(answers):]
+		renewed := expired && !retried && s.dropExpired(ctx)
+		streaming = len(answers) == n || renewed
+		lines = lines[len(answers):]
 	}
 	return nil
 }
@@ -56,8 +60,8 @@ func (s *sender) streamable(lines [][]byte) int {
 }
 
 // stream broadcasts lines in one request. It returns the answers up to the first line that is not known to be
-// delivered.
-func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
+// delivered, and whether that line has expired.
+func (s *sender) stream(ctx context.Context, lines [][]byte) (answers []client.Answer, expired bool) {
 	c, first := s.processes[s.at], s.sequence
 	limited, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -65,7 +69,7 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
 	defer silence.Stop()
 	stream, err := c.ShortStream(limited, s.name)
 	if err != nil {
-		return nil // Nothing is sent, and send meets the same error.
+		return nil, false // Nothing is sent, and send meets the same error.
 	}
 	var sending sync.WaitGroup
 	defer sending.Wait()
@@ -78,7 +82,6 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
 		}
 		_ = stream.CloseSend() // Likewise.
 	})
-	var answers []client.Answer
 	for err == nil && len(answers) < len(lines) {
 		answers, err = stream.ReceiveBatch(answers)
 		silence.Reset(s.timeout)
@@ -93,10 +96,10 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
 	for i, a := range answers {
 		if i == len(lines) || a.Sequence != first+uint64(i) ||
 			a.Status != tob.Delivered && a.Status != tob.Forgotten {
-			return answers[:i]
+			return answers[:i], a.Status == tob.Expired
 		}
 	}
-	return answers
+	return answers, false
 }
 
 // print prints the answers to the next messages.
@@ -108,8 +111,8 @@ func (s *sender) print(answers []client.Answer, w io.Writer) error {
 			s.last, text = a.Position, a.Position.String()
 		}
 		_, _ = fmt.Fprintln(out, text) // Flush returns the same error.
+		s.advance()
 	}
-	s.sequence += uint64(len(answers))
 	return out.Flush()
 }
 

@@ -24,6 +24,10 @@ the next --to. The message is delivered once, however often it is sent: --client
 and --sequence name it. After a failure the command prints them, to send the
 same message again, or with "-" the lines from that one on.
 
+The cluster forgets a client that is quiet for long. The command then takes a
+new one. It fails instead if a message may be delivered already, or if --client
+has named the client.
+
 In a Byzantine cluster any process may lie. With --signing-key the command signs
 each message, and hands it to all processes of --to. It prints only a position
 that more of them answer than may lie. Without a key it trusts one process.`,
