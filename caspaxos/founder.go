@@ -1,5 +1,7 @@
 package caspaxos
 
+import "paxon/process"
+
 // A founder is a process of the first configuration, and votes without a copy of the registers. A process
 // joins if Parts.Initial does not name it. An operator may give a founder such settings later, so that it
 // gets no vote if it ever starts on an empty storage. Until the members change, the settings then cannot
@@ -41,6 +43,17 @@ func (p *CASPaxos) RecordFounding() {
 	p.parts.Standings.Put(foundingKey, Standing{Configuration: c}, nil)
 }
 
+// IsVote reports whether a record that a process puts into its Store depends on the quorums: a promise, a
+// value, or its part in a collection or a change of members. A host must not change Initial after the first.
+func IsVote(space process.Space, key uint64) bool {
+	return space == cellSpace || space == standingSpace && key == standingKey
+}
+
+// HasVoted reports whether this process holds a copy, or has taken part in a collection of copies.
+func (p *CASPaxos) HasVoted() bool {
+	return p.table.copies > 0 || p.standing.Least > 0 || p.standing.Age > 0
+}
+
 // Outside reports whether this process still waits to be added: it knows only the first configuration, and
 // has no part in it. Its peers must not count on it for a quorum, even if they take it for a founder.
 func (p *CASPaxos) Outside() bool {
@@ -49,7 +62,7 @@ func (p *CASPaxos) Outside() bool {
 }
 
 // retrieveStanding reads the standing. The record of the founding counts only for a process that joins, so
-// that a founder can still correct its Initial.
+// that a founder can correct its Initial until it votes: see IsVote.
 func (p *CASPaxos) retrieveStanding() {
 	joins := !has(p.parts.Initial.Members(), p.self)
 	p.parts.Standings.Stored(func(key uint64, s Standing) bool {

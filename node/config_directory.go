@@ -79,6 +79,6 @@ func (c RegistersConfig) CheckDirectory() error {
 		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
 		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
 	}, c.Storage)
-	err = cmp.Or(err, c.founding().checkBarred())
+	err = cmp.Or(err, c.founding().checkBarred(), c.checkFounding())
 	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }

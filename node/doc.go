@@ -141,7 +141,8 @@ package node
 // next start. Greetings compare all three as well. Both sides refuse, with the reason in the log and in
 // Status.
 //
-// The founders of Registers are not compared, nor are those of a process with Join.
+// The founders of a process with Join are not compared. A directory of Registers keeps its founders and
+// quorums from its first vote until the members change. Its greetings refuse quorums that miss its own.
 //
 // # Directories stay
 //

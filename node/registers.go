@@ -29,6 +29,7 @@ type Registers struct {
 	config  RegistersConfig
 	options caspaxos.Options
 	loop    *changes
+	binding binding
 
 	room    *semaphore.Weighted // Limits the pending requests, to size.
 	size    int64
@@ -37,6 +38,7 @@ type Registers struct {
 	closing atomic.Bool         // No more requests are accepted.
 	latest  atomic.Pointer[caspaxos.Configuration]
 	built   chan struct{} // Closed once latest is the stored one, or the start has failed.
+	unbuilt error         // Why the parts could not be built. It is set before built is closed.
 	calls   sync.Pool
 	waiters waiters[caspaxos.Outcome]
 }
@@ -180,6 +182,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	r.config.config().correct(r.links)
 	r.loop.network = newNetwork(r.config.Process, r.config.ids(), r.links)
 	if err := r.build(variant); err != nil {
+		r.unbuilt = err
 		return err
 	}
 	if err := r.storage.Stamp(); err != nil {
@@ -208,7 +211,9 @@ func (r *Registers) build(variant seasons.Variant) error {
 	}
 	s := r.loop.store
 	if s != nil {
-		host.Store, host.Healthy = s, s.healthy
+		r.binding = binding{Store: s, host: r.running}
+		host.Store = &r.binding
+		host.Healthy = s.healthy
 	}
 	r.keeps = variant.Needs(host).Store != nil
 	r.loop.parts = caspaxos.Build(variant, host, r.options, caspaxos.Setting{
@@ -226,7 +231,13 @@ func (r *Registers) build(variant seasons.Variant) error {
 	if s != nil && s.err != nil {
 		return s.err
 	}
-	return r.storage.Err()
+	if err := r.storage.Err(); err != nil || !r.keeps {
+		return err
+	}
+	if err := r.binding.open(r.config, r.loop.parts); err != nil {
+		return fmt.Errorf("node: the storage of %v: %w", r.id, err)
+	}
+	return nil
 }
 
 // configured is called by the parts for each new configuration. It connects the links to all processes that

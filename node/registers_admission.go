@@ -18,7 +18,8 @@ import (
 //
 //   - It names no directories. So greetings pass on those of the voters: see passedOn.
 //   - It retires no number. So no greeting refuses a removed process, which may be added again.
-//   - It names no founders, and released stores run with different Peers. So greetings do not compare them.
+//   - It names no founders, and released stores run with different Peers. So greetings compare only
+//     the quorums of the first one: see judgeQuorums.
 
 // kvMembers is the command that changes the members of Registers.
 const kvMembers = "paxon kv members"
@@ -40,6 +41,13 @@ func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 		if err := sharedJudge(p, i); err != nil {
 			return err
 		}
+		<-r.built
+		if r.unbuilt != nil { // A refused start must not remember the peers of its wrong settings.
+			return r.unbuilt
+		}
+		if err := r.judgeQuorums(p, i); err != nil {
+			return err
+		}
 		return r.learnDirectories(i)
 	}
 	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, kvMembers, p, i) }
@@ -51,6 +59,7 @@ func (r *Registers) introduce(to process.ID, i link.Introduction) link.Introduct
 	latest := r.newest()
 	i.Epoch = latest.Epoch
 	i.Address = r.ownAddress(latest)
+	i.Quorums = r.tellQuorums(*latest)
 	if latest.Epoch == foundingEpoch {
 		return i // No newcomer exists, and the founders meet each other themselves.
 	}

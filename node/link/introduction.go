@@ -46,6 +46,8 @@ type Introduction struct {
 	Directories *map[process.ID]string `json:"directories,omitempty"`
 	// Invites says that the sender's configuration names the receiver, and gives it no vote.
 	Invites bool `json:"invites,omitempty"`
+	// Quorums describes those that a founder of CASPaxos has begun with. It is empty once members change.
+	Quorums string `json:"quorums,omitempty"`
 
 	features *[]string // Those of the sender. A pointer keeps the type comparable.
 }
