@@ -14,6 +14,7 @@ import (
 
 // A process that has found its own order to be wrong must not serve it again. A supervisor would restart it,
 // and it would answer clients until it finds that out once more. So it leaves a file that bars later starts.
+// The same file bars the founder of a second cluster, and the copy of a running process's directory.
 const (
 	barredName   = "barred.json"
 	barredFormat = 1
@@ -26,8 +27,15 @@ const (
 	couldBeginSecondCluster = "could begin a second cluster" // It has decided nothing.
 )
 
-// wayBack gives the steps for a founder that a peer has refused.
+// copiedWhileRunning is the finding that bars a copy. These words are stored too.
+const copiedWhileRunning = "was replaced by a copy while the process ran"
+
+// wayBack gives the steps for a copy, or for a founder that a peer has refused.
 func wayBack(reason string) string {
+	if strings.Contains(reason, copiedWhileRunning) {
+		return "keep " + barredName + ", and replace the process; without a majority, restore a backup as " +
+			"a new cluster: see " + goneManual
+	}
 	const lift = "delete only " + barredName + ", and start again"
 	if strings.Contains(reason, couldBeginSecondCluster) {
 		return "bring back the right directory, " + lift + "; if that directory is lost, replace the process"
@@ -49,18 +57,49 @@ func (n *Node) diverged(e *DivergedError) { n.bar(n.config, e, e) }
 
 // bar stops the process, and bars its directory. It runs on the event loop, so nothing is served meanwhile.
 func (r *running) bar(c Config, why error, diverged *DivergedError) {
-	fs, path := c.path(barredName)
-	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
-	if err == nil {
-		err = durable.Replace(fs, path, content)
-	}
-	if err != nil {
+	if err := c.writeBarred(why, diverged); err != nil {
+		_, path := c.path(barredName)
 		why = fmt.Errorf("%w; do not start it again, since %s cannot be written: %w", why, path, err)
 	}
 	if diverged == nil {
 		why = fmt.Errorf("%w; %s", why, wayBack(why.Error()))
 	}
 	r.fail(why)
+}
+
+func (c Config) writeBarred(why error, diverged *DivergedError) error {
+	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
+	if err != nil {
+		return err
+	}
+	fs, path := c.path(barredName)
+	err = durable.Replace(fs, path, content)
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+		return durable.Replace(fs, path, nil) // An empty file bars too, and needs no block.
+	}
+	return err
+}
+
+// barUnlessBarred bars the directory. An earlier reason stays.
+func (c Config) barUnlessBarred(why error) error {
+	fs, path := c.path(barredName)
+	if _, err := fs.Stat(path); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	return c.writeBarred(why, nil)
+}
+
+// liftBarOfCopy removes the file that bars the directory, if its reason is a copy.
+func (c Config) liftBarOfCopy() error {
+	b, _ := c.readBarred() // A file that cannot be read has no reason, and stays.
+	if !strings.Contains(b.Reason, copiedWhileRunning) {
+		return nil
+	}
+	fs, path := c.path(barredName)
+	if err := fs.Remove(path); err != nil {
+		return err
+	}
+	return durable.SyncDir(fs, c.Dir)
 }
 
 // deniesAllNames reports whether this user may look up no file of the directory. It tries one that each start

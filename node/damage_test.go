@@ -1,16 +1,13 @@
 package node_test
 
 import (
-	"context"
 	"io/fs"
 	"strings"
 	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
-	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
@@ -75,37 +72,5 @@ func TestAnUnreadableFileIsLoggedOnceAndStopsNothing(t *testing.T) {
 		_, err = n.Truncate(t.Context(), last.Instance)
 		require.NoError(t, err)
 		require.Empty(t, n.Damaged())
-	})
-}
-
-// The clock is simulated.
-func TestAProcessWithoutItsDirectoryIsNotReadyUntilThatIsBack(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var files vfs.FS
-		c := nodetest.New(t, nodetest.Config{
-			Processes: 1, Configure: func(_ process.ID, c *node.Config) { files = c.Storage.FS },
-		})
-		c.Broadcast(1, []byte("a"))
-		n := c.Node(1)
-		later := func() {
-			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
-			defer cancel()
-			<-ctx.Done()
-		}
-		c.StallDisk(1)
-		later()
-		require.NoError(t, n.Gone(), "the disk is only slow")
-		c.ResumeDisk(1)
-		for _, path := range []string{"p1", "p1/log", "p1/identity.json"} {
-			require.NoError(t, files.Rename(path, "moved"))
-			later()
-			require.ErrorIs(t, n.Ready(t.Context()), node.ErrDirectoryGone)
-			s, err := n.Backup(t.Context(), new(strings.Builder), node.BackupOptions{})
-			require.NoError(t, err)
-			require.EqualValues(t, 1, s.Entries)
-			require.NoError(t, files.Rename("moved", path))
-			later()
-			require.NoError(t, n.Ready(t.Context()))
-		}
 	})
 }

@@ -6,31 +6,71 @@ import (
 	"time"
 
 	"paxon/internal/wait"
+	"paxon/node/storage"
 )
 
 // lookEvery is the time between two looks at the directory.
 const lookEvery = 2 * time.Second
 
-// ErrDirectoryGone matches the error of a process whose directory was removed or moved while it runs. The
-// process may hold the last copy of its data in memory, so it must not be restarted.
+const goneManual = `"The directory is gone" in docs/recovery.md`
+
+// ErrDirectoryGone matches the error of a process whose directory was removed, moved or replaced by a copy
+// while it runs. The process may hold the last copy of its data in memory, so it must not be restarted.
 var ErrDirectoryGone = errors.New("the directory of the process is gone")
 
 // watchDirectory notices that the directory is gone, and that it is back. The log writes to open files, so no
 // write shows that. A slow disk holds up only this goroutine.
 func (r *running) watchDirectory() {
 	for wait.For(r.stopped, lookEvery) == nil {
-		switch missing, known := r.storage.Missing(), r.Gone() != nil; {
-		case missing != "" && !known:
-			err := fmt.Errorf("node: %w: %s is missing, so nothing is durable here: move it back, or else "+
-				"keep the process running and take a backup now: see \"The directory is gone\" in "+
-				"docs/operations.md", ErrDirectoryGone, missing)
-			r.gone.Store(&err)
-			r.log.WithError(err).Error("the directory is gone")
-		case missing == "" && known:
-			r.gone.Store(nil)
-			r.log.Info("the directory is back")
-		}
+		r.lookAtDirectory()
 	}
+	r.lookAtDirectory() // A restart may follow a move at once.
+}
+
+func (r *running) lookAtDirectory() {
+	found, err := r.storage.Locate()
+	switch {
+	case err != nil: // The last finding stands.
+	case found.Copy:
+		r.setGone(r.barCopy(found))
+	case found.Missing != "":
+		r.setGone(fmt.Errorf("%s is missing, so nothing is durable here: undo a rename within one file "+
+			"system; any other move makes a copy, on which the process must never start", found.Missing))
+	case r.Gone() != nil:
+		r.setBack()
+	}
+}
+
+// barCopy bars the copy that has the path of the directory. It returns the finding, which is never nil.
+func (r *running) barCopy(found storage.Whereabouts) error {
+	why := fmt.Errorf("%s %s, and lacks the later votes", found.Missing, copiedWhileRunning)
+	if err := r.home.barUnlessBarred(why); err != nil {
+		return fmt.Errorf("%w: never start the process on that copy, which cannot be barred: %w", why, err)
+	}
+	return fmt.Errorf("%w: the copy is barred, and the process must be replaced", why)
+}
+
+// setGone makes the process unready. It logs each new finding once.
+func (r *running) setGone(finding error) {
+	advice := "keep the process running and take a backup now: see"
+	if r.Err() != nil {
+		advice = "do not start the process again before you have read"
+	}
+	err := fmt.Errorf("node: %w: %w; %s %s", ErrDirectoryGone, finding, advice, goneManual)
+	before := r.gone.Swap(&err)
+	if before == nil || (*before).Error() != err.Error() {
+		r.log.WithError(err).Error("the directory is gone")
+	}
+}
+
+// setBack ends the state of setGone. The directory itself is barred if only its log was replaced by a copy.
+func (r *running) setBack() {
+	if err := r.home.liftBarOfCopy(); err != nil {
+		r.log.WithError(err).Error("the log is back, but its directory is still barred")
+		return
+	}
+	r.gone.Store(nil)
+	r.log.Info("the directory is back")
 }
 
 // Gone returns an error that matches ErrDirectoryGone while that holds, and otherwise nil. It never waits.

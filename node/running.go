@@ -31,6 +31,7 @@ type running struct {
 	begun time.Time
 	now   func() time.Time
 
+	home    Config // Only Dir and Storage are set.
 	storage *storage.Storage
 	port    port
 	links   *link.Links
@@ -71,6 +72,7 @@ func (r *running) openStorage(
 	dir string, id storage.Identity, options storage.Options, variant seasons.Variant,
 ) (err error) {
 	r.recovers, options.Volatile = variant.Recovers, !variant.Recovers
+	r.home = Config{Dir: dir, Storage: options}
 	pace := newPace(r.log, r.now)
 	options.Reading = func(segments, of int) { pace.tell("reading the log", segments, of) }
 	if r.storage, err = storage.Open(dir, id, options); err != nil {

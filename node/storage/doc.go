@@ -270,3 +270,7 @@ package storage
 // A process that starts on an older copy of its directory, or on a new one, has forgotten promises. Its
 // peers can tell: each directory has a random name, and each start a random token. Both are remembered
 // durably, see Storage.Recognize, Storage.Meet and Storage.Had.
+//
+// A move to another file system copies the files and deletes them. An open storage goes on writing to the
+// deleted ones. Storage.Locate notices that by the inode of the active segment. No inode number is stored, so
+// a closed directory may move.

@@ -51,6 +51,7 @@ type forcedLog struct {
 
 	fsyncs   fsyncTimer
 	progress *progress
+	trail    trail
 }
 
 // openLog recovers the log in dir. It changes nothing that can be read. The caller must call startWriting

@@ -7,6 +7,46 @@ import (
 	"strings"
 )
 
+// Whereabouts is what Locate has found at the path of the directory. The zero value means that all is there.
+type Whereabouts struct {
+	// Missing is a path that lacks the file or folder that the storage uses. Another file may have that path.
+	Missing string
+	// Copy says that the path of the directory leads to a copy of it. The copy lacks all later writes, so no
+	// process may vote from it.
+	Copy bool
+}
+
+// Locate checks that the next Open would find the log that this storage writes. No write shows that, because
+// an open file works without its name. After an error, nothing is known.
+//
+// A file system without inode numbers, such as vfs.MemFS, cannot tell a file from its copy. Only Missing
+// counts there. Locate blocks while the disk does, and is safe for concurrent use.
+func (s *Storage) Locate() (Whereabouts, error) {
+	if missing := s.Missing(); missing != "" {
+		return Whereabouts{Missing: missing}, nil
+	}
+	segment, found, err := s.forcer.log.trail.locate()
+	if err != nil || found == sameFile {
+		return Whereabouts{}, err
+	}
+	replaced := found == otherFile || s.newestIsReplaced()
+	return Whereabouts{Missing: segment, Copy: replaced && s.identityIsOwn()}, nil
+}
+
+// newestIsReplaced shows a copy that is older than the active segment. If only the folder of the log is such
+// a copy, Open refuses it, because the file newest names the segment.
+func (s *Storage) newestIsReplaced() bool {
+	newest := openFile{s.watermarks.path, s.watermarks.file.Stat}
+	found, err := newest.lookUp(s.fs)
+	return err == nil && found == otherFile
+}
+
+// identityIsOwn tells a copy from the sound directory of another process, such as this one's replacement.
+func (s *Storage) identityIsOwn() bool {
+	f, err := readIdentity(s.fs, s.path(identityName))
+	return err == nil && f.Directory == s.directory
+}
+
 // Missing returns the path of the identity or of the log if that does not exist any more, and otherwise "".
 // No other error of the disk counts. It blocks while the disk does, and is safe for concurrent use.
 func (s *Storage) Missing() string {

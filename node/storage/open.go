@@ -118,6 +118,9 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if err != nil {
 		return closeAfter(closeAfter(err, history.table), log)
 	}
+	if !opts.Volatile {
+		log.trail.start(s.fs, log.files.path(log.active.number), log.file)
+	}
 	log.allowAmendments = s.identity.allowAmendments
 	s.forcer = startForcer(log, history, s.failure)
 	s.History = newHistory(s.forcer)

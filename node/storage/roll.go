@@ -79,6 +79,7 @@ func (l *forcedLog) closeActive() error {
 		}
 	}
 	l.active.length = l.w.position()
+	l.trail.closing()
 	file := l.file
 	l.file = nil
 	if err := file.Close(); err != nil {
@@ -103,6 +104,7 @@ func (l *forcedLog) beginSegment(size, least int64) error {
 	} else if next.err != nil {
 		return next.err
 	}
+	l.trail.advance(l.files.path(number), next.file)
 	l.size = next.size
 	l.reserve.publish()
 	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
