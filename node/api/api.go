@@ -100,6 +100,10 @@ func (h *handler) monitorRoutes() []route {
 // configuration. With apiTLS it therefore rejects requests that have come without TLS. A server that is not
 // that of Serve must then request the certificates of clients, if they need some.
 //
+// Middleware that wraps the http.ResponseWriter must give its wrapper the method Unwrap, as
+// http.ResponseController describes. Otherwise the API refuses streams, and readers that follow the
+// deliveries. A ReadTimeout of the server ends each stream after that time: use ReadHeaderTimeout instead.
+//
 // With HTTP/2, long messages that wait for room fill the window of their connection. Its other messages may
 // then get "busy", and are safe to send again. HTTP/1.1 avoids that.
 func New(n *node.Node) http.Handler { return newAPI(n) }

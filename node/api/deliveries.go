@@ -38,12 +38,21 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set(envelope.EndHeader, envelope.EndMarked)
 	}
 	w.Header().Set(bufferingHeader, "no")
-	flush := func() error { return errors.Join(c.rests(), http.NewResponseController(w).Flush()) }
+	flushes := canFlush(w)
+	flush := func() error {
+		if !flushes {
+			return c.rests() // The server sends the rest when the handler returns.
+		}
+		return errors.Join(c.rests(), http.NewResponseController(w).Flush())
+	}
 	switch {
 	case r.Method == http.MethodHead: // The answer to a GET may have no end.
 		if _, err = c.load(0); err == nil {
 			return
 		}
+	case follow && !flushes:
+		err = refusal(http.StatusNotImplemented, "not supported",
+			"the server cannot flush deliveries to a reader that follows them: %s", unwrapAdvice)
 	case follow:
 		err = copyFollowing(r.Context(), c, flush)
 	default:

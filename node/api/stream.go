@@ -69,7 +69,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	control := http.NewResponseController(w)
 	if err == nil {
 		if duplex := control.EnableFullDuplex(); duplex != nil {
-			err = malformed("HTTP/%d.%d: expected HTTP/1.1: %w", r.ProtoMajor, r.ProtoMinor, duplex)
+			err = malformed("the server cannot answer while it reads a stream (%w): %s", duplex, unwrapAdvice)
 		}
 	}
 	if err != nil {
