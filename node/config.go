@@ -97,7 +97,8 @@ type Config struct {
 	Codec wire.Kind `yaml:"codec"`
 	// RetainBytes is how many bytes of the history are kept although every process has delivered them
 	// durably. They are for readers that start at an older position, and for processes that are behind. Older
-	// messages are dropped. 0, the default, keeps everything until Truncate.
+	// messages are dropped, even if a reader of Deliveries still needs them. 0, the default, keeps everything
+	// until Truncate, and is the value for a program that needs every message.
 	RetainBytes int64 `yaml:"retainBytes"`
 	// AbsentBytes is how many bytes beyond RetainBytes a process may lack that is down or behind. RetainBytes
 	// and Truncate keep no more for it, on shared disks too, and it can never catch up. The log warns at

@@ -70,3 +70,9 @@ func TestTheFirstSumOfAPeerWithAStateWaitsForItsComparison(t *testing.T) {
 	w.tick()
 	require.Equal(t, []process.ID{3}, receivers[Compare](w))
 }
+
+func TestDifferentResultsNameTheCausesThatLeaveEqualStates(t *testing.T) {
+	err := &DiffersError{Process: 1, Peers: []process.ID{2, 3}}
+	require.ErrorContains(t, err, "gob")
+	require.ErrorContains(t, err, "Config.Version")
+}
