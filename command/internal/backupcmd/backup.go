@@ -11,10 +11,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
 	"paxon/internal/output"
-	"paxon/kv/host"
-	"paxon/node"
 	"paxon/node/backup"
-	"paxon/node/storage"
 )
 
 // pipe is the name of standard input or output as a file.
@@ -50,7 +47,8 @@ func (b *Backup) Take(ctx context.Context, file string, s Streams) error {
 	take := b.fetch
 	if b.Dir != "" {
 		take = func(ctx context.Context, out io.Writer) (backup.Summary, error) {
-			return b.salvage(ctx, out, s.Notes)
+			summary, err := b.salvage(ctx, out, s.Notes)
+			return summary, explainCorrupt(err)
 		}
 	}
 	var summary backup.Summary
@@ -99,26 +97,6 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 		}
 	}
 	return backup.Summary{}, failures
-}
-
-// salvage writes a backup from the directory of a stopped process.
-func (b *Backup) salvage(ctx context.Context, out, notes io.Writer) (summary backup.Summary, err error) {
-	s, err := node.OpenSurvivor(b.Dir, storage.Options{})
-	if _, runs := errors.AsType[*storage.LockedError](err); runs {
-		return summary, fmt.Errorf("%s is in use by a running process: stop it, or use --to", b.Dir)
-	} else if err != nil {
-		return summary, err
-	}
-	defer func() { err = errors.Join(err, s.Close()) }()
-	if s.Opaque != 0 {
-		_, _ = fmt.Fprintf(notes, "warning: the backup ends before instance %d, whose vote in %s is no "+
-			"batch: acknowledged writes may be missing; try another survivor, or --to with a quorum\n",
-			s.Opaque, s.Identity.Variant)
-	}
-	if host.Owns(s) {
-		return host.Salvage(ctx, s, out)
-	}
-	return s.Backup(ctx, out)
 }
 
 // Verify reads a whole backup, and describes it.

@@ -56,6 +56,8 @@ func describe(w io.Writer, s backup.Summary) error {
 
 func content(s backup.Summary) string {
 	switch {
+	case s.Kind == backup.Store && s.Next > 0:
+		return fmt.Sprintf("%s, as of instance %d", counted(s.Entries, "item"), s.Next-1)
 	case s.Kind == backup.Store:
 		return counted(s.Entries, "item")
 	case s.First == s.Next:
