@@ -26,7 +26,7 @@ func TestCheck(t *testing.T) {
 		r := paxon(t, "", args...)
 		require.Zero(t, r.status, r.stderr)
 		require.Contains(t, r.stdout, "paxon.yaml is valid.\n")
-		require.Contains(t, r.stdout, "does not exist: the first start makes it.\n")
+		require.Contains(t, r.stdout, "does not exist: the first start makes it. If this process has run")
 		require.Contains(t, r.stdout, "\n"+test.address)
 		require.Contains(t, r.stdout, "\nlog: info  # default\n")
 		require.NoDirExists(t, data, "nothing is started")

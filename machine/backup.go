@@ -117,7 +117,9 @@ func checkEmpty(c node.Config) error {
 	}
 	names = dirs.Contents(names)
 	if len(names) > 0 {
-		return fmt.Errorf("machine: %s holds %s: expected an empty directory for a backup: choose another",
+		return fmt.Errorf("machine: %s holds %s: expected an empty directory for a backup: choose another "+
+			"only if the whole cluster begins anew; a member that has run starts on its own directory, "+
+			"without Begin",
 			c.Dir, names[0])
 	}
 	return nil

@@ -201,5 +201,7 @@ func TestBeginRefuses(t *testing.T) {
 		require.ErrorContains(t, machine.Begin(c, bytes.NewReader(backup[:cut])), "the backup: ")
 	}
 	require.NoError(t, machine.Begin(c, bytes.NewReader(backup)), "the failures have left nothing")
-	require.ErrorContains(t, machine.Begin(c, bytes.NewReader(backup)), "expected an empty directory")
+	refusal := machine.Begin(c, bytes.NewReader(backup))
+	require.ErrorContains(t, refusal, "expected an empty directory")
+	require.ErrorContains(t, refusal, "only if the whole cluster begins anew")
 }

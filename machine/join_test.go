@@ -59,7 +59,7 @@ func TestAReplicaJoinsAClusterThatBeganOnABackup(t *testing.T) {
 		}
 		n.Cluster, n.Process, n.Peers, n.Join, n.JoinAs = "", 0, nil, false, nodetest.Address(4)
 		n.Joining.Ask = member.Admit
-		require.ErrorContains(t, machine.Begin(*c, bytes.NewReader(backup)), "needs no restore")
+		require.ErrorContains(t, machine.Begin(*c, bytes.NewReader(backup)), "remove join")
 	}, func(c *cluster) {
 		member = c.Node(2)
 		c.do(c.at[1], "a", 3)

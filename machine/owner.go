@@ -27,7 +27,8 @@ func (h *host) checkFolder() error {
 		return err
 	}
 	return fmt.Errorf("machine: %s belongs to %v: expected that of %v, or of a peer: bring back the right "+
-		"folder, or move this one away and let the replica fetch a snapshot", h.folder(), found, h.owner())
+		"folder, or move only this folder away and let the replica fetch a snapshot; keep the rest of the "+
+		"directory", h.folder(), found, h.owner())
 }
 
 // claimFolder writes down whose images these are. The replica has a state.
@@ -55,8 +56,9 @@ func (h *host) logMissing() {
 	switch log := h.node.Log().WithField("missing", missing); {
 	case missing == "":
 	case h.stranded():
-		log.Error("the replica finds less state than it has had, and changes none of it until a peer sends " +
-			"a snapshot: if a volume is missing or older, stop the process and bring back the right one")
+		log.Error("the replica finds less state than it has had, and changes none of it until a peer " +
+			"sends a snapshot: if a volume is missing or older, stop the process and mount the one that " +
+			"it used last; never put its directory back from a backup")
 	default:
 		log.Warn("the replica has found less state than it has had, and has restored its own snapshot")
 	}

@@ -97,7 +97,8 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 	if a.Next() < s.First {
 		_, why := damaged()
 		return nil, errors.Join(why, fmt.Errorf("machine: %s has no whole snapshot for its history, which "+
-			"begins at instance %d: take the directory of another process", s.Dir, s.First))
+			"begins at instance %d: salvage the directory of another process, or restore the last backup "+
+			"as a new cluster", s.Dir, s.First))
 	}
 	for batch, err := range s.Batches(a.Next()) {
 		if err == nil {

@@ -73,8 +73,8 @@ type MembersError struct {
 
 func (e *MembersError) Error() string {
 	return fmt.Sprintf("node: %v is in a cluster of %s, %v in one of %s: the members that a cluster began "+
-		"with do not change: give all founders the same list of peers, and later processes \"join: true\" "+
-		"and an empty directory",
+		"with do not change: set peers back to the founders where it was edited, and keep all directories "+
+		"of members; only a process that was never a member takes \"join: true\" and an empty directory",
 		e.Process, e.Members, e.Peer, e.Came)
 }
 
@@ -145,7 +145,8 @@ func replaceBy(command string, p process.ID) string {
 
 // restore says what to do about a wrong directory.
 func restore(otherwise string) string {
-	return "bring back the directory that it used last, and no older copy of it, or " + otherwise
+	return "correct dir or the mount, so that it has the directory that it used last (never a backup or " +
+		"an older copy of it), or " + otherwise
 }
 
 // names returns processes in ascending order as text to compare.

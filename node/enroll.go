@@ -65,7 +65,8 @@ func (c Config) explainJoin(err error) error {
 	}
 	return &ConfigError{
 		Key: "dir", Came: c.Dir + " of a process with a number from its configuration", Err: err,
-		Expected: "the keys cluster, process and peers that it has started with, or an empty directory",
+		Expected: "the keys cluster, process and peers that it has started with; only a process that was " +
+			"never a member joins, on an empty directory",
 	}
 }
 

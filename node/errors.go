@@ -59,9 +59,9 @@ type RecordError struct {
 }
 
 func (e *RecordError) Error() string {
-	return fmt.Sprintf("node: the record at key %d of space %d: %v: run the build that has written it, or, "+
-		"once a majority serves without it, give up this process and start another one with a new id and "+
-		"directory", e.Key, e.Space, e.Err)
+	return fmt.Sprintf("node: the record at key %d of space %d: %v: run the build that has written it, "+
+		"or, once a majority serves without it, replace this process by one with a new id: see "+
+		"\"A machine is lost\" in docs/recovery.md", e.Key, e.Space, e.Err)
 }
 
 // Unwrap returns the underlying error.

@@ -61,8 +61,9 @@ func (c Config) askBeforeFounding() error {
 				Key: "dir",
 				Came: fmt.Sprintf("%s is new, but %v has run before, in the cluster %q that joining leads to",
 					c.Dir, c.Process, c.Cluster),
-				Expected: "the directory that it has used, or the file of a new process, with joinAs and " +
-					"without process and peers: otherwise it would begin a second cluster",
+				Expected: "the directory that it has used last (correct dir or the mount, and never use a " +
+					"backup of it), or the file of a new process, with joinAs and without process and " +
+					"peers: otherwise it would begin a second cluster",
 			}
 		}
 	}

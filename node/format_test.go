@@ -46,7 +46,7 @@ func TestEarlierBuild(t *testing.T) {
 		}
 		check(t, err)
 		require.ErrorContains(t, err, "run the build that has written")
-		require.ErrorContains(t, err, "give up this process")
+		require.ErrorContains(t, err, "replace this process")
 		id.Records = "0-abc"
 		old, err = storage.Open(config.Dir, id, options)
 		require.NoError(t, err, "the build that has written it")

@@ -399,7 +399,7 @@ func TestANewcomerTakesNoRestore(t *testing.T) {
 	c := node.Config{Cluster: "c", Dir: "dir", JoinAs: "new:1"}
 	c.Joining.Via, c.Storage.FS = []string{"http://member:1"}, vfs.NewMem()
 	err := node.RestoreHistory(c, 1, func(func(register.Value, error) bool) {})
-	require.ErrorContains(t, err, "one that joins needs no restore")
+	require.ErrorContains(t, err, "remove join, joinAs and joining")
 }
 
 // With Summer one process is enough, also to give the name of a dead one away.

@@ -128,7 +128,9 @@ func CheckFounder(join bool) error {
 	}
 	return &ConfigError{
 		Key: "join", Came: "true",
-		Expected: "a process that the new cluster begins with: one that joins needs no restore",
+		Expected: "a founder of the new cluster: remove join, joinAs and joining, list all founders in " +
+			"peers, this one included, and restore each of them; only a process that is added once they " +
+			"serve needs no restore",
 	}
 }
 
@@ -165,7 +167,9 @@ func checkRestored(cluster, dir string, join bool, options storage.Options) erro
 	}
 	return &ConfigError{
 		Key: "dir", Came: fmt.Sprintf("%s is not restored, but the cluster continues the backup %s", dir, id),
-		Expected: "a directory that \"paxon restore\" has prepared, or join for a later process",
+		Expected: "a directory that \"paxon restore\" has prepared before the first start of this " +
+			"process; if it has run in this cluster, never restore it again: correct dir or the mount, or " +
+			"replace it; only a process that was never a member takes join",
 	}
 }
 

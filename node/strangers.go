@@ -21,7 +21,8 @@ type doorkeeper interface {
 func (r *running) admitLater(d doorkeeper, command string, p process.ID, i link.Introduction) error {
 	if !d.trails(i) || p > MaxID || checkAddress("", i.Address) != nil {
 		return fmt.Errorf("%v is not among the peers of %v: a new process waits until \"%s add\" or "+
-			"\"replace\" names it; if it is not new, check the list of processes", p, r.id, command)
+			"\"replace\" names it; if it is not new, check its number and the addresses; never change "+
+			"members by editing peers", p, r.id, command)
 	}
 	ctx, cancel := context.WithTimeout(r.stopped, startTime)
 	defer cancel()

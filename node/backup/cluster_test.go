@@ -283,6 +283,7 @@ func TestARestoreIsWholeOrNothing(t *testing.T) {
 	require.Empty(t, names)
 	_, err = node.Open(c)
 	require.ErrorContains(t, err, "is not restored")
+	require.ErrorContains(t, err, "never restore it again", "a member may have lost its disk")
 
 	require.NoError(t, restore(t.Context(), iotest.HalfReader(bytes.NewReader(b.file))))
 	require.ErrorAs(t, restore(t.Context(), bytes.NewReader(b.file)), new(*storage.NotEmptyError))

@@ -12,7 +12,8 @@ type UnformattedError struct{ Path string }
 
 func (e *UnformattedError) Error() string {
 	return fmt.Sprintf("%s has no %s, expected a shared disk of this cluster: check that it is mounted "+
-		"there, and that it was formatted", e.Path, identityName)
+		"there; disks are formatted only before the first start of a cluster: replace a lost one by "+
+		"\"paxon disks replace\"", e.Path, identityName)
 }
 
 // FormattedError reports a directory that cannot be formatted, because it is a shared disk already.
@@ -60,8 +61,8 @@ type LockedError struct {
 }
 
 func (e *LockedError) Error() string {
-	return fmt.Sprintf("%s is locked (%v), so another process with this id uses the disk: stop that one, or "+
-		"give this process an id of its own", e.File, e.Err)
+	return fmt.Sprintf("%s is locked (%v), so another process with this id uses the disk: stop that one, "+
+		"or check that this one has its own configuration file", e.File, e.Err)
 }
 
 // Unwrap returns the error of the file system.

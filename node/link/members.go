@@ -71,5 +71,6 @@ func (l *Links) admit(p process.ID, c card) error {
 }
 
 func (l *Links) noPeer(p process.ID) string {
-	return fmt.Sprintf("%v is not among the peers of %v: check the list of processes", p, l.config.Self)
+	return fmt.Sprintf("%v is not among the peers of %v: check its number and the addresses; never change "+
+		"members by editing peers", p, l.config.Self)
 }

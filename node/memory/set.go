@@ -46,8 +46,8 @@ func Open(c Config) (*Set, error) {
 	}
 	path := filepath.Join(c.Dir, c.Process.String()+".lock")
 	if s.lock, err = durable.LockFile(vfs.Default, path); errors.Is(err, durable.ErrLocked) {
-		err = fmt.Errorf("another %v uses the segments: stop it, or give this process an id of its own: "+
-			"%s is %w", c.Process, path, err)
+		err = fmt.Errorf("another %v uses the segments: stop it, or check that this process has its own "+
+			"configuration file: %s is %w", c.Process, path, err)
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -88,7 +88,8 @@ func (s *Set) check(c Config) error {
 		return cmp.Or(errors.Join(present...), error(&UnformattedError{c.Dir}))
 	}
 	s.header = s.segments[first].header
-	const mixed = "it belongs elsewhere: remove it"
+	const mixed = "this segment or the first one belongs elsewhere: move away only the one that this " +
+		"cluster has never used"
 	mapped := 0
 	for i, segment := range s.segments {
 		if segment == nil {

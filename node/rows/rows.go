@@ -66,7 +66,8 @@ func New(set *memory.Set, self process.ID) (*Rows, error) {
 	stride := l.Size / uint64(len(l.Processes))
 	if want, err := Layout(l.Cluster, l.Processes, RingOf(l.Size, len(l.Processes))); err != nil ||
 		want.Size != l.Size || l.Segments != 1 {
-		return nil, fmt.Errorf("%d segments of %d bytes are no table of %d processes: format new ones",
+		return nil, fmt.Errorf("%d segments of %d bytes are no table of %d processes: give the segments "+
+			"of this cluster; format new ones only for a new cluster",
 			l.Segments, l.Size, len(l.Processes))
 	}
 	r := &Rows{all: l.Processes, rows: make([]row, slices.Max(l.Processes)+1), self: self}

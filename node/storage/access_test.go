@@ -30,7 +30,8 @@ func TestAccessIsRefused(t *testing.T) {
 		syscall.EACCES: "p1 cannot be written to (open p1/LOCK: permission denied): " +
 			"give the directory, and all that is in it, to the user that runs this process",
 		syscall.EROFS: "p1 cannot be written to (open p1/LOCK: read-only file system): " +
-			"mount the file system for writing; only a new process may take another directory",
+			"mount the file system for writing; only a process that was never a member may take " +
+			"another directory",
 	} {
 		_, refused := Open(testDir, testIdentity, testOptions(forbidding{vfs.NewMem(), err}))
 		require.EqualError(t, refused, text)

@@ -23,7 +23,8 @@ const (
 
 // agreedRemedy says what to do about a damaged file.
 const agreedRemedy = "remove the file: the next start writes down the members and limits that it comes " +
-	"with, so make sure that they are those of the other processes"
+	"with, so first make sure that peers, join and limits are as at the first start of this process, " +
+	"except for addresses"
 
 // agreedFile is the content of agreed.json: facts that must be the same at all processes for as long as
 // the cluster exists. A later build may add facts. Older builds keep those, and ignore them. A fact that

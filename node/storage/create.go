@@ -22,8 +22,9 @@ type NotEmptyError struct {
 }
 
 func (e *NotEmptyError) Error() string {
-	return fmt.Sprintf("%s holds %s: expected an empty or a new directory: choose another, or move this "+
-		"one away", e.Dir, e.File)
+	return fmt.Sprintf("%s holds %s: expected an empty or a new directory: if the whole cluster begins "+
+		"anew and has not started yet, choose another, or move this one away; never restore a member of a "+
+		"cluster that has run: replace it", e.Dir, e.File)
 }
 
 // Create makes the directory of a process that has not started yet, with the records and the history that

@@ -131,6 +131,8 @@ func outcome(t *testing.T, fs *vfs.MemFS, path, expected, what string) string {
 	if corrupt.Remedy == "" {
 		lost := strings.Contains(corrupt.File, logName+"/") || corrupt.File == testDir+"/"+identityName
 		require.True(t, lost, "%s: %v", what, err)
+		require.ErrorContains(t, err, "never put the file back from a copy", what)
+		require.NotContains(t, err.Error(), "restore the file", what)
 		return "refused"
 	}
 	remove := path

@@ -20,13 +20,14 @@ type CorruptError struct {
 	Offset int64
 	// What says what was found and what was expected.
 	What string
-	// Remedy says what to do if nothing is lost for good. It is empty if only the original file helps.
+	// Remedy says what to do if nothing is lost for good. It is empty if the process must be replaced.
 	Remedy string
 }
 
 func (e *CorruptError) Error() string {
-	remedy := cmp.Or(e.Remedy, "restore the file as it was, or replace this process once a majority serves "+
-		"without it; until then keep its directory, and never start it on an empty or older one")
+	remedy := cmp.Or(e.Remedy, "keep the directory, and replace this process once a majority serves "+
+		"without it; if none can, see \"A majority is lost\" in docs/recovery.md; never put the file back "+
+		"from a copy, and never start the process on an empty or older directory")
 	return fmt.Sprintf("%s is corrupt at offset %d: %s; %s", e.File, e.Offset, e.What, remedy)
 }
 
@@ -70,9 +71,9 @@ type RecordsError struct {
 }
 
 func (e *RecordsError) Error() string {
-	return fmt.Sprintf("%s has records in the format %s, expected %s: run the build that has written them, "+
-		"or, once a majority serves without it, give up this process and start another one with a new id "+
-		"and a new directory",
+	return fmt.Sprintf("%s has records in the format %s, expected %s: run the build that has written "+
+		"them, or, once a majority serves without it, replace this process by one with a new id: see "+
+		"\"A machine is lost\" in docs/recovery.md",
 		e.Dir, e.Found, e.Wanted)
 }
 
@@ -109,8 +110,9 @@ type ForeignError struct {
 }
 
 func (e *ForeignError) Error() string {
-	return fmt.Sprintf("%s has %s but no %s, so it is not the directory of a process: "+
-		"give an empty or a new one", e.Dir, e.File, identityName)
+	return fmt.Sprintf("%s has %s but no %s, so it is not the directory of a process: correct dir or the "+
+		"mount; only a process that was never a member may start on an empty directory",
+		e.Dir, e.File, identityName)
 }
 
 // LockedError reports a directory that a running process uses.
@@ -135,7 +137,8 @@ type AccessError struct {
 func (e *AccessError) Error() string {
 	remedy := "give the directory, and all that is in it, to the user that runs this process"
 	if errors.Is(e.Err, syscall.EROFS) {
-		remedy = "mount the file system for writing; only a new process may take another directory"
+		remedy = "mount the file system for writing; only a process that was never a member may take " +
+			"another directory"
 	}
 	return fmt.Sprintf("%s cannot be written to (%v): %s", e.Dir, e.Err, remedy)
 }
@@ -174,9 +177,9 @@ type CrashStopError struct {
 }
 
 func (e *CrashStopError) Error() string {
-	return fmt.Sprintf("%s was used by a process that started %d time(s), and a crash-stop process "+
-		"never comes back: start a new process with an id and a directory of its own, "+
-		"or use a variant with stable storage from the beginning", e.Dir, e.Incarnation)
+	return fmt.Sprintf("%s was used by a process that started %d time(s), and a crash-stop process never "+
+		"comes back: leave it down, and let the others go on; processes that restart need a new cluster "+
+		"of a variant with stable storage", e.Dir, e.Incarnation)
 }
 
 // FailedError reports that the storage has ended its service, because a write or a force failed. How much

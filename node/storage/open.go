@@ -94,8 +94,8 @@ func (s *Storage) open(id Identity, opts Options) error {
 	}
 	if !opts.Volatile {
 		if s.watermarks, err = openWatermarkFile(s.fs, s.path(newestName)); err != nil {
-			return withRemedy(err, "if no other file is damaged, remove this one: "+
-				"the log then counts as it is found")
+			return withRemedy(err, "if no other file is damaged, missing or from a copy, remove this one: "+
+				"the log then counts as it is found; otherwise replace the process")
 		}
 	}
 	log, err := s.openLog(fs, opts)

@@ -27,8 +27,9 @@ type peersFile struct {
 }
 
 // peersRemedy says what to do about a damaged file.
-const peersRemedy = "remove the file: it is written again when the peers are seen next; until then, a peer " +
-	"that has lost its directory is taken for a new one"
+const peersRemedy = "if each peer still has its own directory or stays down, remove the file: it is " +
+	"written again when the peers are seen next; until then, a peer that has lost its directory is taken " +
+	"for a new one"
 
 // openPeers reads the file at path. There is none before the first peer was seen.
 func openPeers(fs vfs.FS, path string) (*peers, error) {

@@ -49,8 +49,8 @@ type startsFile struct {
 }
 
 // startsRemedy says what to do about a damaged file.
-const startsRemedy = "remove the file: it is written again, but then this directory is taken for the right " +
-	"one even if it is an older copy"
+const startsRemedy = "if the process has last run on this very directory, remove the file, which is " +
+	"written again; if the directory may be an older copy, replace the process"
 
 // openStarts reads the file at path. Directories of older builds do not have it.
 func openStarts(fs vfs.FS, path string) (*starts, error) {

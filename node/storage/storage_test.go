@@ -192,6 +192,7 @@ func TestForeignDirectoryIsUntouched(t *testing.T) {
 	var foreign *ForeignError
 	require.ErrorAs(t, err, &foreign)
 	require.Equal(t, "thesis.tex", foreign.File)
+	require.ErrorContains(t, err, "correct dir or the mount; only a process that was never a member")
 	names, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Len(t, names, 1)

@@ -128,7 +128,8 @@ func stateOf(dir string) (string, error) {
 		return "", err
 	}
 	if _, err := os.Stat(dir); errors.Is(err, os.ErrNotExist) {
-		return fmt.Sprintf("The directory %q does not exist: the first start makes it.", dir), nil
+		return fmt.Sprintf("The directory %q does not exist: the first start makes it. "+
+			"If this process has run before, do not start it: correct dir or the mount.", dir), nil
 	}
 	return fmt.Sprintf("The directory %q exists.", dir), nil
 }
