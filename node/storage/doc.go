@@ -241,7 +241,7 @@ package storage
 //     again.
 //   - Damage that only a read of the history meets has taken decided batches, and no promise. The storage
 //     goes on.
-//   - If Open refuses identity.json or a segment, promises may be lost. Restore the file as it was, or
+//   - If Open refuses identity.json or a segment, promises may be lost. Never put a copy of it back:
 //     replace the process once a majority serves without it. It must not start on an empty or older
 //     directory.
 //
