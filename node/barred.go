@@ -38,11 +38,12 @@ func wayBack(reason string) string {
 	}
 	const lift = "delete only " + barredName + ", and start again"
 	if strings.Contains(reason, couldBeginSecondCluster) {
-		return "bring back the right directory, " + lift + "; if that directory is lost, replace the process"
+		return "bring back the right directory (by dir or the mount, never from a backup), " + lift +
+			"; if that directory is lost, replace the process"
 	}
 	return `save both clusters by "paxon backup", and choose one; to keep that of the peer, move this ` +
-		"directory away, and bring back the right one or replace the process; to give up that of the " +
-		"peer, stop its processes, " + lift
+		"directory away, and bring back the right one (never from a backup) or replace the process; " +
+		"to give up that of the peer, stop its processes, " + lift
 }
 
 // barredFile is the content of that file. Any file of the name bars a start, also one that cannot be read.

@@ -196,6 +196,11 @@ func (e *FailedError) Error() string {
 	if errors.Is(e.Err, syscall.ENOSPC) {
 		return fmt.Sprintf("stable storage failed (%v): %s", e.Err, fullAdvice)
 	}
+	if errors.Is(e.Err, fs.ErrNotExist) {
+		return fmt.Sprintf("stable storage failed (%v): the directory or a part of it was moved or removed: "+
+			"undo a rename within one file system; never start the process on a copy or an empty "+
+			"directory: see \"The directory is gone\" in docs/recovery.md", e.Err)
+	}
 	advice := "make room on the disk or repair it"
 	if errors.Is(e.Err, syscall.EMFILE) || errors.Is(e.Err, syscall.ENFILE) {
 		advice = "let the process have more file descriptors (ulimit -n, LimitNOFILE=)"
