@@ -56,7 +56,7 @@ type Assumptions struct {
 	// failure, set it to the seed of the failure, Seeds to 1, and Layers to its layer.
 	FirstSeed uint64
 	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 10,000 states for a
-	// whole composition. The searches of states of registers and of consensus always end at 100,000.
+	// whole composition. The searches of states of registers and of consensus have a limit of 100,000.
 	Schedules int
 	// Layers are the layers that a suite does, all of them if empty.
 	Layers []string

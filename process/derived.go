@@ -1,6 +1,6 @@
 package process
 
-// Derived marks a field that only makes a part faster, such as a cache or memory to use again. It is not
+// Derived marks a field such as a cache, memory to use again, or a counter for metrics. It is not
 // part of the state: the part behaves the same whatever is in it. An exhaustive search (package explore)
 // therefore ignores such fields when it compares states.
 type Derived[T any] struct{ Value T }

@@ -44,7 +44,7 @@ type slot struct {
 	value any // A pointer.
 }
 
-// seed is that of a recorded run, from which the origins of its clocks follow. It may take all 64 bits.
+// seed is that of a recorded run, which gives its parts their clocks and randomness. It may take all 64 bits.
 type seed uint64
 
 func (s *seed) read(text string) error {
