@@ -61,7 +61,7 @@ func (s Status) CheckOrder(other Status) error {
 	for _, pair := range [][2]Status{{s, other}, {other, s}} {
 		differs := func(p Peer) bool { return p.ID == pair[1].Process && p.Differs.First > 0 }
 		if slices.ContainsFunc(pair[0].Peers, differs) {
-			return fmt.Errorf(`%w, at %v and %v: see "The orders differ" in docs/operations.md`,
+			return fmt.Errorf(`%w, at %v and %v: see "The orders differ" in docs/recovery.md`,
 				ErrTwoOrders, s.Process, other.Process)
 		}
 	}
@@ -73,7 +73,7 @@ func (s Status) CheckOrder(other Status) error {
 	for _, p := range compared {
 		if a, b := s.Directories[p], other.Directories[p]; a != "" && b != "" && a != b {
 			return fmt.Errorf("%w: %v has the directory %q for %v, and %v has %q: see \"Two clusters of one "+
-				"name\" in docs/operations.md", ErrTwoOrders, s.Process, a, p, other.Process, b)
+				"name\" in docs/recovery.md", ErrTwoOrders, s.Process, a, p, other.Process, b)
 		}
 	}
 	return nil

@@ -29,7 +29,7 @@ type counts struct {
 }
 
 const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +
-	`state: see "A file is damaged" in docs/operations.md`
+	`state: see "A file is damaged" in docs/recovery.md`
 
 // run does some work, and then calls done on the event loop. Any error but a damaged image stops the process.
 func (w worker) run(done func(), work func() error) {

@@ -11,7 +11,7 @@ import (
 	"paxon/process"
 )
 
-const stopsManual = `"When a process stops itself" in docs/operations.md`
+const stopsManual = `"When a process stops itself" in docs/recovery.md`
 
 // accusations has the peers that say that this process has lost its directory, and the reason of each. It is
 // safe for concurrent use.

@@ -15,7 +15,7 @@ import (
 	"paxon/register"
 )
 
-const damageManual = `"A file is damaged" in docs/operations.md`
+const damageManual = `"A file is damaged" in docs/recovery.md`
 
 // UnreadableError says that the process cannot read the batch of a decided instance from its disk. The
 // process goes on, and votes. Another process may have the batch.

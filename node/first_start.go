@@ -116,7 +116,7 @@ func (r *running) logFounding(c Config) {
 	}
 	r.log.WithFields(logrus.Fields{"cluster": c.Cluster, "founders": c.founders()}).Warn(
 		"founding a new cluster on a new directory: if this process has run before, stop it now: " +
-			`see "A machine is lost" in docs/operations.md`)
+			`see "A machine is lost" in docs/recovery.md`)
 }
 
 // retire ends the dialling of a retired process, unless its file may still found a cluster. It runs on the

@@ -58,7 +58,7 @@ func (e *DivergedError) Error() string {
 }
 
 const (
-	orderManual = `"The orders differ" in docs/operations.md`
+	orderManual = `"The orders differ" in docs/recovery.md`
 	// reportEvery is the least time between two reports to a peer, unless the two search for a difference.
 	reportEvery = 200 * time.Millisecond
 	// maxDifferenceLines bounds the lines in the log about one peer. A liar may show ever new differences.

@@ -189,6 +189,6 @@ func (r *Registers) newest() *caspaxos.Configuration {
 func (r *Registers) unearned(epoch uint64) error {
 	return &StalledError{fmt.Sprintf("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
 		"not finished the copy of the registers: expected the directory on which it was added: start all "+
-		"other members, and %s; if they are no quorum without it, restore a backup",
+		"other members, and %s; if they are no quorum without it, restore a backup as a new cluster",
 		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))}
 }

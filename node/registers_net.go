@@ -35,6 +35,7 @@ func (r *Registers) addUnlisted(members []process.ID) {
 			continue
 		}
 		r.loop.network.add(p)
-		r.log.WithField("peer", p.String()).Warn("a member without an address seems down: add it to peers")
+		r.log.WithField("peer", p.String()).Warn(
+			"a member without an address seems down: it is a founder, so put its line back into peers")
 	}
 }

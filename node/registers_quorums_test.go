@@ -26,3 +26,16 @@ func TestTheQuorumsOfAnIntroduction(t *testing.T) {
 		require.Error(t, err, malformed)
 	}
 }
+
+func FuzzTheQuorumsOfAnIntroduction(f *testing.F) {
+	f.Add(`{"Founders":[1,2],"Prepare":{"Among":[1,2],"Least":2},"Accept":{"Sets":[[1]]}}`)
+	f.Fuzz(func(t *testing.T, text string) {
+		told, err := parseQuorums(text)
+		if err != nil {
+			return
+		}
+		require.NotEmpty(t, foundingText(told))
+		_, _, disjoint := caspaxos.Disjoint(told.Prepare, told.Accept)
+		require.False(t, disjoint)
+	})
+}

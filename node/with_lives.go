@@ -20,7 +20,7 @@ type lives struct {
 }
 
 const (
-	restoreAdvice = `restore a backup as a new cluster: see "A majority is lost" in docs/backup.md`
+	restoreAdvice = `restore a backup as a new cluster: see "A majority is lost" in docs/recovery.md`
 	votesLost     = "%v have lost their votes by restarts, so nothing is decided any more: " + restoreAdvice
 )
 

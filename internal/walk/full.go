@@ -21,7 +21,7 @@ import (
 	"paxon/process"
 )
 
-// The disks fill, and the operator follows "A disk is full" in docs/operations.md.
+// The disks fill, and the operator follows "A disk is full" in docs/recovery.md.
 
 // Room is the property of full disks.
 const Room Property = "OW13 Room"

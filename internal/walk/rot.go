@@ -18,7 +18,7 @@ import (
 	"paxon/process"
 )
 
-// Bits flip in old files, and the operator follows "A file is damaged" in docs/operations.md.
+// Bits flip in old files, and the operator follows "A file is damaged" in docs/recovery.md.
 
 // Named is the property of damaged files.
 const Named Property = "OW14 Named"

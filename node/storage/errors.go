@@ -85,6 +85,8 @@ type AgreedError struct {
 	Found, Wanted string
 }
 
+const membersCommands = `"paxon members", or in a store by "paxon kv members"`
+
 func (e *AgreedError) Error() string {
 	if e.What == agreedKeys {
 		return fmt.Sprintf("%s has signatures under the public keys with the fingerprint %s, not %s: "+
@@ -95,8 +97,8 @@ func (e *AgreedError) Error() string {
 	if e.What == agreedMembers {
 		return fmt.Sprintf("%s belongs to the cluster of %s, not of %s: the members that a cluster "+
 			"began with do not change: keep the keys peers and join as they were, except for addresses, and "+
-			"change members by \"paxon members\"; if this process was never a member, empty its directory",
-			e.Dir, e.Found, e.Wanted)
+			"change members by %s; only if this process was never a member, empty its directory",
+			e.Dir, e.Found, e.Wanted, membersCommands)
 	}
 	return fmt.Sprintf("%s belongs to a cluster with the %s %s, not %s: they do not change, or an instance "+
 		"could be decided twice: start all processes with those that it began with, and change "+

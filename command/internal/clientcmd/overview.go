@@ -104,7 +104,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		v.Processes = append(v.Processes, r)
 		if r.own != nil && len(r.own.Damaged) > 0 {
 			v.Problems = append(v.Problems, fmt.Sprintf("%v has found damage in %s: keep it running, and "+
-				`see "A file is damaged" in docs/operations.md`, id, strings.Join(r.own.Damaged, ", ")))
+				`see "A file is damaged" in docs/recovery.md`, id, strings.Join(r.own.Damaged, ", ")))
 		}
 		v.Problems = append(v.Problems, r.failingDisks()...)
 	}

@@ -79,5 +79,5 @@ func (v *overview) differencesText() string {
 		fmt.Fprintf(&b, "\n%v reports that %v has %s in %v.",
 			d.Process, d.Peer, what, node.Interval(d.Interval))
 	}
-	return b.String() + "\nSee \"The orders differ\" in docs/operations.md.\n"
+	return b.String() + "\nSee \"The orders differ\" in docs/recovery.md.\n"
 }

@@ -35,7 +35,7 @@ func TestStatusAndMetricsNameADifference(t *testing.T) {
 		if !strings.Contains(out.String(), ", ORDERS DIFFER: ") || !strings.HasSuffix(out.String(), `
 p1 reports that p2 has delivered other messages, first in instance 2.
 p2 reports that p1 has delivered other messages, first in instance 2.
-See "The orders differ" in docs/operations.md.
+See "The orders differ" in docs/recovery.md.
 `) {
 			return errors.Join(err, errors.New(out.String()))
 		}
