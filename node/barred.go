@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -112,7 +113,19 @@ func (c Config) deniesAllNames() bool {
 }
 
 // checkBarred returns why the directory is barred, or nil. In doubt it is barred.
-func (c Config) checkBarred() error {
+func (c Config) checkBarred() error { return cmp.Or(c.checkBar(), c.withinLog().checkBar()) }
+
+// within returns the configuration for the bar of another folder.
+func (c Config) within(folder string) Config { return Config{Dir: folder, Storage: c.Storage} }
+
+// withinLog is within for the folder of the log, which may be a copy in a sound directory.
+func (c Config) withinLog() Config {
+	_, folder := c.path("log")
+	return c.within(folder)
+}
+
+// checkBar is checkBarred for the one folder Dir.
+func (c Config) checkBar() error {
 	fs, path := c.path(barredName)
 	_, err := fs.Stat(path)
 	switch {
@@ -133,7 +146,7 @@ func (c Config) checkBarred() error {
 func (c Config) whyBarred() error {
 	b, err := c.readBarred()
 	if err != nil {
-		return fmt.Errorf("%w: see %s", err, stopsManual)
+		return fmt.Errorf("its reason cannot be read (%w): keep the file, and see %s", err, stopsManual)
 	}
 	if b.Diverged != nil {
 		return b.Diverged

@@ -31,7 +31,7 @@ func (r *running) lookAtDirectory() {
 	found, err := r.storage.Locate()
 	switch {
 	case err != nil: // The last finding stands.
-	case found.Copy:
+	case found.Copy != "":
 		r.setGone(r.barCopy(found))
 	case found.Missing != "":
 		r.setGone(fmt.Errorf("%s is missing, so nothing is durable here: undo a rename within one file "+
@@ -41,10 +41,10 @@ func (r *running) lookAtDirectory() {
 	}
 }
 
-// barCopy bars the copy that has the path of the directory. It returns the finding, which is never nil.
+// barCopy bars a copy, and returns the finding. The bar is inside the copy, so that it goes with the copy.
 func (r *running) barCopy(found storage.Whereabouts) error {
 	why := fmt.Errorf("%s %s, and lacks the later votes", found.Missing, copiedWhileRunning)
-	if err := r.home.barUnlessBarred(why); err != nil {
+	if err := r.home.within(found.Copy).barUnlessBarred(why); err != nil {
 		return fmt.Errorf("%w: never start the process on that copy, which cannot be barred: %w", why, err)
 	}
 	return fmt.Errorf("%w: the copy is barred, and the process must be replaced", why)
@@ -63,9 +63,11 @@ func (r *running) setGone(finding error) {
 	}
 }
 
-// setBack ends the state of setGone. The directory itself is barred if only its log was replaced by a copy.
+// setBack ends the state of setGone. A sound folder has a bar if it came back during barCopy, or if only
+// files in it were exchanged.
 func (r *running) setBack() {
-	if err := r.home.liftBarOfCopy(); err != nil {
+	err := errors.Join(r.home.liftBarOfCopy(), r.home.withinLog().liftBarOfCopy())
+	if err != nil {
 		r.log.WithError(err).Error("the log is back, but its directory is still barred")
 		return
 	}

@@ -102,6 +102,14 @@ func (m movable) requireGone() {
 	require.ErrorIs(m.t, m.Node(1).Ready(m.t.Context()), node.ErrDirectoryGone)
 }
 
+// requireBar shows that a crash may come next. Kill still lets the process look at its directory.
+func (m movable) requireBar() {
+	m.t.Helper()
+	if _, err := os.Stat(filepath.Join(m.dir, "barred.json")); err != nil {
+		require.FileExists(m.t, filepath.Join(m.log(), "barred.json"))
+	}
+}
+
 func (m movable) requireBarred() {
 	m.t.Helper()
 	err := m.TryStart(1)
@@ -135,7 +143,7 @@ func TestTheCopyOfARunningDirectoryIsBarred(t *testing.T) {
 		runMovable(t, name, func(m movable) {
 			move(m)
 			m.requireGone()
-			require.FileExists(m.t, filepath.Join(m.dir, "barred.json"), "a crash may come next")
+			m.requireBar()
 			m.Kill(1)
 			m.requireBarred()
 		})
@@ -147,8 +155,9 @@ func TestTheCopyOfARunningDirectoryIsBarred(t *testing.T) {
 		m.Stop(1)
 		m.requireBarred()
 
-		stopped, err := storage.OpenStopped(m.dir, storage.Options{})
+		stopped, err := node.OpenSurvivor(m.dir, storage.Options{})
 		require.NoError(m.t, err, "a backup reads the copy")
+		require.ErrorContains(m.t, stopped.Barred(), "was replaced by a copy")
 		m.must(stopped.Close())
 	})
 }
@@ -175,8 +184,18 @@ func TestASoundDirectoryIsNotBarred(t *testing.T) {
 			m.must(os.Rename(m.log(), m.away))
 			m.must(os.CopyFS(m.log(), os.DirFS(m.away)))
 			m.requireGone()
+			m.Stop(1)
 			m.must(os.RemoveAll(m.log()))
 			m.must(os.Rename(m.away, m.log()))
+			m.Start(1)
+		},
+		"its segment is back in the place of another file": func(m movable) {
+			segment := filepath.Join(m.log(), "000001.seg")
+			m.must(os.Rename(segment, m.away))
+			m.must(os.WriteFile(segment, nil, 0o600))
+			m.requireGone()
+			m.requireBar()
+			m.must(os.Rename(m.away, segment))
 		},
 		"that of another process": func(m movable) {
 			other := newMovable(m.t)

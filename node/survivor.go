@@ -64,6 +64,11 @@ func OpenSurvivor(dir string, options storage.Options) (*Survivor, error) {
 // Close frees the directory.
 func (s *Survivor) Close() error { return s.stored.Close() }
 
+// Barred returns why no process may start on the directory, or nil. A barred directory still gives a backup.
+func (s *Survivor) Barred() error {
+	return Config{Dir: s.Dir, Storage: storage.Options{FS: s.FS}}.checkBarred()
+}
+
 // Registers reports whether the process is one of CASPaxos.
 func (s *Survivor) Registers() bool { return holdsRegisters(s.Identity) }
 

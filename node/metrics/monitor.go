@@ -159,7 +159,8 @@ func (m *Monitor) collect(out emitter) {
 		answered)
 	out.flag("paxon_healthy", "1 if the process works, as /healthz says.", c.healthy)
 	out.flag("paxon_ready", "1 if the process can serve, as /readyz says.", c.ready)
-	out.flag("paxon_directory_gone", "1 if the directory was removed or moved.", m.Gone() != nil)
+	out.flag("paxon_directory_gone", "1 if the directory was removed, moved or replaced by a copy.",
+		m.Gone() != nil)
 	if c.Node != nil {
 		collectNode(out, *c.Node)
 		out.gauge("paxon_damaged_files", "Files of the history and snapshots that were found damaged.",

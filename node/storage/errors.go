@@ -180,8 +180,9 @@ type CrashStopError struct {
 
 func (e *CrashStopError) Error() string {
 	return fmt.Sprintf("%s was used by a process that started %d time(s), and a crash-stop process never "+
-		"comes back: leave it down, and let the others go on; processes that restart need a new cluster "+
-		"of a variant with stable storage", e.Dir, e.Incarnation)
+		"comes back: replace it by a process with a new id while a majority runs (see \"A machine is "+
+		"lost\" in docs/recovery.md); processes that restart need a new cluster of a variant with stable "+
+		"storage", e.Dir, e.Incarnation)
 }
 
 // FailedError reports that the storage has ended its service, because a write or a force failed. How much

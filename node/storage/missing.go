@@ -11,9 +11,9 @@ import (
 type Whereabouts struct {
 	// Missing is a path that lacks the file or folder that the storage uses. Another file may have that path.
 	Missing string
-	// Copy says that the path of the directory leads to a copy of it. The copy lacks all later writes, so no
-	// process may vote from it.
-	Copy bool
+	// Copy is the path of the directory, or only of its log, if that path leads to a copy. The copy lacks all
+	// later writes, so no process may vote from it.
+	Copy string
 }
 
 // Locate checks that the next Open would find the log that this storage writes. No write shows that, because
@@ -29,12 +29,23 @@ func (s *Storage) Locate() (Whereabouts, error) {
 	if err != nil || found == sameFile {
 		return Whereabouts{}, err
 	}
-	replaced := found == otherFile || s.newestIsReplaced()
-	return Whereabouts{Missing: segment, Copy: replaced && s.identityIsOwn()}, nil
+	return Whereabouts{Missing: segment, Copy: s.copiedFolder(found)}, nil
 }
 
-// newestIsReplaced shows a copy that is older than the active segment. If only the folder of the log is such
-// a copy, Open refuses it, because the file newest names the segment.
+// copiedFolder is Whereabouts.Copy for a log whose active segment is not at its path.
+func (s *Storage) copiedFolder(segment atPath) string {
+	switch {
+	case !s.identityIsOwn():
+		return ""
+	case s.newestIsReplaced():
+		return s.dir
+	case segment == otherFile:
+		return s.path(logName)
+	}
+	return "" // Open refuses a log without that segment, because the file newest names it.
+}
+
+// newestIsReplaced looks at a file that stays open beside the folder of the log.
 func (s *Storage) newestIsReplaced() bool {
 	newest := openFile{s.watermarks.path, s.watermarks.file.Stat}
 	found, err := newest.lookUp(s.fs)

@@ -25,5 +25,8 @@ func Check(ctx context.Context, dir string, out io.Writer) (err error) {
 	}
 	_, err = fmt.Fprintf(out, "%s: the records, the history and the snapshots of %v are whole\n",
 		dir, s.Identity.Process)
+	if why := s.Barred(); why != nil && err == nil {
+		_, err = fmt.Fprintf(out, "warning: %v\n", why)
+	}
 	return err
 }

@@ -20,11 +20,17 @@ const (
 	mostRenewals = 10
 	// quietTime is the time without an answer after which the sender asks how far the cluster is.
 	quietTime = 250 * time.Millisecond
+	// signedQuietTime is quietTime for a sender with a key. Its question waits a while for a silent process.
+	signedQuietTime = 10 * time.Second
 )
 
 // wasQuiet reports whether the next message needs skipPause.
 func (s *sender) wasQuiet() bool {
-	return !s.given && !s.doubt() && time.Since(s.answered) > quietTime
+	longest := quietTime
+	if s.sign != nil {
+		longest = signedQuietTime
+	}
+	return !s.given && !s.doubt() && time.Since(s.answered) > longest
 }
 
 // skipPause moves earliest behind the instances of a pause, which may be many, or truncated. A new client
