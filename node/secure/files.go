@@ -223,6 +223,9 @@ func (f file) validNow(c *x509.Certificate) error {
 // outdated says why a certificate is not valid now, and what to do. Both are empty if it is valid.
 func outdated(c *x509.Certificate) (problem, remedy string) {
 	switch now := time.Now(); {
+	case now.After(c.NotAfter) && c.IsCA:
+		return "expired at " + stamp(c.NotAfter), `make a new CA: see "A certificate has expired" in ` +
+			"docs/recovery.md"
 	case now.After(c.NotAfter):
 		return "expired at " + stamp(c.NotAfter), "renew it"
 	case now.Before(c.NotBefore):

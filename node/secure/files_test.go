@@ -22,6 +22,8 @@ func TestCheckSaysWhatIsWrong(t *testing.T) {
 	ca.Until = time.Now().Add(-time.Minute)
 	expired := ca.Process("red", 1)
 	saved := func(content []byte) string { return write(t, filepath.Join(t.TempDir(), "file"), content) }
+	_, expiredCA, err := secure.NewAuthority("old", ca.Until)
+	require.NoError(t, err)
 	block, _ := pem.Decode(read(t, good.Cert))
 	as := func(kind string) string {
 		return saved(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: []byte{1}}))
@@ -41,6 +43,7 @@ func TestCheckSaysWhatIsWrong(t *testing.T) {
 		{good.Cert, good.Key, saved(bytes.Repeat([]byte("\n"), 1<<20+1)), "ca", "more than 1 MiB"},
 		{good.Cert, good.Key, saved(append(read(t, good.CA), read(t, good.CA)[:99]...)), "ca", "cut off"},
 		{good.Cert, good.Key, expired.Cert, "ca", "expired at"},
+		{good.Cert, good.Key, saved(expiredCA.Cert), "ca", "make a new CA"},
 		{expired.Cert, expired.Key, good.CA, "cert", "expired at"},
 		{other.Cert, other.Key, good.CA, "cert", "names paxon://p2/red, expected"},
 		{client.Cert, client.Key, good.CA, "cert", "names no process"},
