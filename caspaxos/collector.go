@@ -65,7 +65,7 @@ func (c *collector) start() {
 		c.tick++
 		switch {
 		case c.step == resting:
-			c.begin()
+			c.begin(false)
 		case c.step != calling && c.tick-c.since > patienceTicks+c.grace:
 			c.rest()
 		}
@@ -75,7 +75,9 @@ func (c *collector) start() {
 
 // begin begins a collection if there is something to collect. A process that is no acceptor begins none:
 // what it still holds from earlier counts as no copy, and step (d) would not remove it.
-func (c *collector) begin() {
+//
+// AllAnswered says that a collection has just been completed. A backlog then saves the round trip of a call.
+func (c *collector) begin(allAnswered bool) {
 	p := c.part
 	config := &p.standing.Configuration
 	switch {
@@ -84,7 +86,13 @@ func (c *collector) begin() {
 	case !p.proposes():
 		c.hand()
 	case !c.givesWay():
-		c.call(c.take(), 0)
+		cells, backlog := c.take()
+		if backlog && allAnswered {
+			c.buried = cells
+			c.sift()
+		} else {
+			c.call(cells, 0)
+		}
 	}
 }
 
@@ -104,7 +112,7 @@ func (c *collector) call(cells []*cell, asker process.ID) {
 func (c *collector) hand() {
 	p := c.part
 	config := &p.standing.Configuration
-	c.buried = c.take()
+	c.buried, _ = c.take()
 	keys := make([]string, len(c.buried))
 	for i, of := range c.buried {
 		keys[i] = of.key
@@ -143,16 +151,17 @@ func (c *collector) hear(from process.ID) {
 func (c *collector) givesWay() bool { return c.heard > 0 && c.tick-c.heard < giveWayTicks+c.grace }
 
 // take takes the cells of the next collection out of table.dead. These are tombstones that this process has
-// written, and those of others that have been there for othersTicks.
-func (c *collector) take() []*cell {
+// written, and those of others that have been there for othersTicks. Backlog says that the collection
+// is full, and further cells wait.
+func (c *collector) take() (taken []*cell, backlog bool) {
 	t := c.part.table
-	var taken []*cell
 	kept := t.dead[:0]
 	size := 0
 	l := &c.part.parts.Limits
 	for i, of := range t.dead {
 		if len(taken) == l.Batch || size >= l.Page {
 			kept = append(kept, t.dead[i:]...)
+			backlog = true
 			break
 		}
 		switch {
@@ -168,7 +177,7 @@ func (c *collector) take() []*cell {
 	}
 	clear(t.dead[len(kept):])
 	t.dead = kept
-	return taken
+	return taken, backlog
 }
 
 func (c *collector) ripe(of *cell) bool {
@@ -199,7 +208,7 @@ func (c *collector) rest() {
 	}
 	c.poll.end()
 	if c.step == sifting {
-		c.part.looks.endSifting(c.part)
+		c.part.looks.endSifting()
 	}
 	c.sieve = sieve{}
 	c.asker = 0
@@ -319,7 +328,7 @@ func (c *collector) onRemoved(from process.ID, m Removed) {
 	if m.Number == c.number && c.answered(removing, from) {
 		c.batches, c.grace = c.batches+1, 0
 		c.rest()
-		c.begin()
+		c.begin(true)
 	}
 }
 

@@ -25,8 +25,9 @@ type looks struct {
 	of map[uint64]*look // Those in flight, by number.
 	// order has their numbers in ascending order, and some of looks that have ended.
 	order []uint64
-	// waiting are those that begin once fewer than Limits.Keys are in flight.
+	// waiting are the reads of clients that begin once there is room.
 	waiting []*look
+	sifting int // How many of those in flight are for the sieve.
 }
 
 // look is one such read.
@@ -63,9 +64,12 @@ func (p *CASPaxos) Read(key string, done func(Outcome)) Status {
 	return Pending
 }
 
-// add begins a look, or makes it wait.
+// hasRoom reports whether a client's read may begin. The sieve has a limit of its own, and takes no room.
+func (l *looks) hasRoom(p *CASPaxos) bool { return len(l.of)-l.sifting < p.parts.Limits.Keys }
+
+// add begins a client's read, or makes it wait.
 func (l *looks) add(p *CASPaxos, k *look) {
-	if len(l.of) >= p.parts.Limits.Keys {
+	if !l.hasRoom(p) {
 		l.waiting = append(l.waiting, k)
 	} else {
 		l.begin(p, k)
@@ -76,6 +80,9 @@ func (l *looks) add(p *CASPaxos, k *look) {
 func (l *looks) begin(p *CASPaxos, k *look) {
 	number := p.number()
 	l.of[number] = k
+	if k.sifts() {
+		l.sifting++
+	}
 	for len(l.order) > 0 && l.of[l.order[0]] == nil {
 		l.order = l.order[1:]
 	}
@@ -93,18 +100,19 @@ func (l *looks) end(number uint64) {
 		k.cancel()
 		k.cancel = nil
 	}
+	if k.sifts() {
+		l.sifting--
+	}
 	delete(l.of, number)
 }
 
 // endSifting ends the looks of the sieve.
-func (l *looks) endSifting(p *CASPaxos) {
-	l.waiting = slices.DeleteFunc(l.waiting, (*look).sifts)
+func (l *looks) endSifting() {
 	for _, n := range l.order {
 		if k := l.of[n]; k != nil && k.sifts() {
 			l.end(n)
 		}
 	}
-	l.more(p)
 }
 
 func (k *look) sifts() bool { return k.sifted != nil }
@@ -128,7 +136,6 @@ func (l *looks) onSeen(p *CASPaxos, from process.ID, m Seen) {
 	switch {
 	case k.sifts() && k.poll.complete():
 		l.end(m.Number)
-		l.more(p)
 		p.collector.onLooked(k)
 		return
 	case k.sifts(), !config.Prepare.Enough(k.poll.answered):
@@ -160,7 +167,7 @@ func (k *look) sure(c *Configuration) bool {
 
 // more begins looks that wait.
 func (l *looks) more(p *CASPaxos) {
-	for len(l.waiting) > 0 && len(l.of) < p.parts.Limits.Keys {
+	for len(l.waiting) > 0 && l.hasRoom(p) {
 		next := l.waiting[0]
 		l.waiting[0] = nil
 		l.waiting = l.waiting[1:]

@@ -6,8 +6,8 @@ import "slices"
 // abandoned while its accept waits behind a busy disk. Step (a) would store the value twice more, and so
 // make further accepts wait. Safety does not depend on the sieve.
 //
-// The sieve begins when all members have answered the call, which each does after an fsync. So earlier
-// promises are answered by then. A key is left out in these cases:
+// The sieve begins when all members have answered the call or the last collection, which each does after an
+// fsync. So earlier promises are answered by then. A key is left out in these cases:
 //
 //   - This process is changing it.
 //   - The copy that wanted the collection has a value, durable or not.
@@ -17,18 +17,12 @@ import "slices"
 // apply to another process's copy: that process may ask because it needs the rewrite (see filler.rewrite).
 type sieve struct {
 	unasked []*cell
-	looking int     // The looks in flight.
 	passed  []*cell // Those for step (a).
 }
 
-const (
-	// keysPerLook limits the looks of a sieve to a part of Limits.Keys. They wait for all acceptors, and must
-	// leave room for the reads of clients.
-	keysPerLook = 16
-	// sweepTicks is how long a copy waits for a value that others hold, before they are asked again. It is
-	// the time between two sweeps with the default limits.
-	sweepTicks = 10
-)
+// sweepTicks is how long a copy waits for a value that others hold, before they are asked again. It is the
+// time between two sweeps with the default limits.
+const sweepTicks = 10
 
 // sift begins the step sifting.
 func (c *collector) sift() {
@@ -45,10 +39,10 @@ func (c *collector) sift() {
 }
 
 // siftMore asks the acceptors about further keys. After the last answer it goes on with step (a).
+// Each look awaits the farthest acceptor, so as many are in flight as step (a) has operations.
 func (c *collector) siftMore() {
 	p, s := c.part, &c.sieve
-	most := max(1, p.parts.Limits.Keys/keysPerLook)
-	for len(s.unasked) > 0 && s.looking < most {
+	for len(s.unasked) > 0 && p.looks.sifting < p.parts.Limits.Keys {
 		of := s.unasked[0]
 		s.unasked = s.unasked[1:]
 		switch {
@@ -56,11 +50,10 @@ func (c *collector) siftMore() {
 		case c.needsNoLook(of):
 			s.passed = append(s.passed, of)
 		default:
-			s.looking++
-			p.looks.add(p, &look{key: of.key, sifted: of})
+			p.looks.begin(p, &look{key: of.key, sifted: of})
 		}
 	}
-	if s.looking > 0 {
+	if p.looks.sifting > 0 {
 		return
 	}
 	dead := slices.DeleteFunc(s.passed, c.revived)
@@ -78,7 +71,6 @@ func (c *collector) onLooked(k *look) {
 	default:
 		c.sieve.passed = append(c.sieve.passed, k.sifted)
 	}
-	c.sieve.looking--
 	c.siftMore()
 }
 
@@ -88,8 +80,9 @@ func (c *collector) revived(of *cell) bool {
 	return changing || c.asker == 0 && exists(of.value)
 }
 
-// needsNoLook reports whether the proposer's cache takes the place of a look, as after most deletions.
-// Step (a) is then a mere accept of the tombstone, which an acceptor with a newer value refuses.
+// needsNoLook reports whether the proposer's cache takes the place of a look, as after a deletion since the
+// last collection. Step (a) is then a mere accept of the tombstone, which an acceptor with a newer value
+// refuses.
 func (c *collector) needsNoLook(of *cell) bool {
 	p := c.part
 	if p.parts.Limits.Fill == 0 || c.asker != 0 {

@@ -3,6 +3,7 @@ package caspaxos_test
 import (
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -20,6 +21,7 @@ type sifting struct {
 	*cluster
 	prompt
 	fsync  [3]time.Duration // By process, in addition to that of prompt.
+	far    time.Duration    // The delay of each message from or to p3.
 	loses  func(from, to process.ID, m process.Message) bool
 	stored [3]int // By process.
 	calls  int    // The messages that begin a collection.
@@ -34,6 +36,11 @@ const (
 
 func newSifting(t *testing.T, proposers ...process.ID) *sifting {
 	t.Helper()
+	return newSiftingWith(t, caspaxos.DefaultOptions(), proposers...)
+}
+
+func newSiftingWith(t *testing.T, options caspaxos.Options, proposers ...process.ID) *sifting {
+	t.Helper()
 	s := &sifting{}
 	w := sim.NewWorld(3, s)
 	initial := caspaxos.Initial(w.All())
@@ -41,7 +48,7 @@ func newSifting(t *testing.T, proposers ...process.ID) *sifting {
 	w.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()
 		self := offer.Net.Self()
-		return caspaxos.Build(seasons.Paxos(), offer, caspaxos.DefaultOptions(), caspaxos.Setting{
+		return caspaxos.Build(seasons.Paxos(), offer, options, caspaxos.Setting{
 			Initial: initial,
 			Rand:    rand.New(rand.NewPCG(1, uint64(self))),
 			Watch: func(key string, state caspaxos.State) {
@@ -66,6 +73,9 @@ func (s *sifting) Message(from, to process.ID, p retransmit.Packet) []time.Durat
 	}
 	if s.loses != nil && s.loses(from, to, p.Body) {
 		return nil
+	}
+	if s.far > 0 && (from == 3) != (to == 3) {
+		return []time.Duration{s.far}
 	}
 	return s.prompt.Message(from, to, p)
 }
@@ -202,4 +212,45 @@ func TestAnOlderValueDoesNotSpareATombstone(t *testing.T) {
 	for _, p := range s.world.All() {
 		require.Zero(t, s.at(p).Copies())
 	}
+}
+
+const (
+	smallBatch   = 32
+	farRoundTrip = 200 * time.Millisecond
+)
+
+// newBacklog returns a cluster with a far p3, in which p1 has completed the first of so many collections.
+func newBacklog(t *testing.T, batches int) *sifting {
+	t.Helper()
+	options := caspaxos.DefaultOptions()
+	options.Limits.Keys = smallBatch
+	options.Limits.Batch = smallBatch
+	s := newSiftingWith(t, options, 1, 2, 3)
+	s.far = farRoundTrip / 2
+	for _, change := range []caspaxos.Change{caspaxos.Set{Value: []byte("x")}, caspaxos.Delete{}} {
+		open := batches * smallBatch
+		s.world.Call(1, func() {
+			for key := range open {
+				s.at(1).Change(strconv.Itoa(key), change, func(caspaxos.Outcome) { open-- })
+			}
+		})
+		s.until(time.Minute, func() bool { return open == 0 })
+	}
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 1 })
+	return s
+}
+
+// The prepares need only the near quorum. The sieve and the steps (a) to (d) each await p3.
+func TestABacklogTakesFiveRoundTripsToAFarMemberForEachBatch(t *testing.T) {
+	s := newBacklog(t, 4)
+	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	require.EqualValues(t, 5, took/farRoundTrip)
+	require.Equal(t, 2*smallBatch, s.at(3).Copies())
+}
+
+func TestAFullSieveLeavesRoomForReads(t *testing.T) {
+	s := newBacklog(t, 3)
+	begun := s.world.Now()
+	s.read(1, "k")
+	require.Zero(t, (s.world.Now()-begun)/s.far, "the read has waited for the looks at p3")
 }
