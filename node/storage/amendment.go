@@ -3,6 +3,7 @@ package storage
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -32,6 +33,15 @@ func (s *Storage) Amend(space byte, key uint64, head, tail []byte) {
 	s.log().add(entry{kind: kindAmendment, space: checkSpace(space), key: key, head: head, tail: tail})
 }
 
+// AmendValue is Amend for a caller that still has the value of the record, which must not change any more.
+// If the format cannot be raised, the storage writes that value, and need not read it from an older segment.
+// So AmendValue works as PutValue does while the directory is gone. The value does not count for Backlog.
+func (s *Storage) AmendValue(space byte, key uint64, head, value, tail []byte) {
+	s.log().add(entry{
+		kind: kindAmendment, space: checkSpace(space), key: key, head: head, tail: tail, kept: &value,
+	})
+}
+
 // addAmendment is add for an amendment. The format of the directory is durable before the entry is written.
 func (l *forcedLog) addAmendment(e *entry) error {
 	records := &l.live.space(e.space).records
@@ -40,7 +50,7 @@ func (l *forcedLog) addAmendment(e *entry) error {
 		return fmt.Errorf("key %d of space %d is amended, but has no record: put one first", e.key, e.space)
 	}
 	err := l.allowAmendments()
-	if vfs.IsNoSpaceError(err) || errors.Is(err, syscall.EDQUOT) {
+	if sparesOpenFiles(err) {
 		return l.addAsPut(e, base)
 	}
 	if err != nil {
@@ -55,22 +65,55 @@ func (l *forcedLog) addAmendment(e *entry) error {
 	return nil
 }
 
-// addAsPut writes the whole amended record, which needs no new format. A full disk has no room for another
-// identity.json, while the active segment may still have room for an election.
-func (l *forcedLog) addAsPut(e *entry, base location) error {
-	if err := l.flush(); err != nil {
+// sparesOpenFiles reports whether an error prevents only a new file, such as the next identity.json. The
+// active segment can still take the votes of an election then. An I/O error is not among them.
+func sparesOpenFiles(err error) bool {
+	full := vfs.IsNoSpaceError(err) || errors.Is(err, syscall.EDQUOT)
+	gone := errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
+	denied := errors.Is(err, fs.ErrPermission)
+	noDescriptor := errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE)
+	return full || gone || denied || noDescriptor
+}
+
+// allowAmendments raises the format. It writes no identity.json into whatever has taken the place of the
+// directory: the log would have amendments that its own directory does not announce.
+func (s *Storage) allowAmendments() error {
+	if s.identity.allowsAmendments() {
+		return nil
+	}
+	found, err := s.Locate()
+	if err != nil {
 		return err
 	}
-	r := segmentReader{handles: l.files}
-	put, err := r.entry(liveRecord{space: e.space, key: e.key, location: base})
-	r.close()
-	if err != nil {
-		return l.files.explain(err)
+	if found.Missing != "" {
+		return fmt.Errorf("%s: %w", found.Missing, fs.ErrNotExist)
 	}
-	put.head = e.head
-	put.tail = e.tail
+	return s.identity.allowAmendments()
+}
+
+// addAsPut writes the whole amended record, which needs no new format.
+func (l *forcedLog) addAsPut(e *entry, base location) error {
+	value, err := l.keptValue(e, base)
+	if err != nil {
+		return err
+	}
+	put := entry{kind: kindPut, space: e.space, key: e.key, head: e.head, value: value, tail: e.tail}
 	_, _, err = l.add(&put)
 	return err
+}
+
+// keptValue returns the value that an amendment keeps. It reads the base unless the caller has given that.
+func (l *forcedLog) keptValue(e *entry, base location) ([]byte, error) {
+	if e.kept != nil {
+		return *e.kept, nil
+	}
+	if err := l.flush(); err != nil {
+		return nil, err
+	}
+	r := segmentReader{handles: l.files}
+	defer r.close()
+	put, err := r.entry(liveRecord{space: e.space, key: e.key, location: base})
+	return put.value, l.files.explain(err)
 }
 
 // amend takes account of the amendment e at a location.

@@ -90,6 +90,33 @@ func TestAFullDiskTakesTheWholeRecordInTheOldFormat(t *testing.T) {
 	}
 }
 
+func TestAnAmendmentNeedsOnlyTheOpenSegment(t *testing.T) {
+	for name, inItsPlace := range map[string]func(fs vfs.FS) error{
+		"nothing":         func(vfs.FS) error { return nil },
+		"an empty folder": func(fs vfs.FS) error { return fs.MkdirAll(testDir, 0o700) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			fs := vfs.NewMem()
+			s := openTest(t, fs)
+			value := []byte("value")
+			s.Put(BatchSpace, 1, value)
+			forced(t, s)
+			require.NoError(t, fs.Rename(testDir, "away"))
+			require.NoError(t, inItsPlace(fs))
+
+			s.AmendValue(BatchSpace, 1, []byte("["), value, []byte("]"))
+			require.Equal(t, len("[]"), s.Backlog())
+			forced(t, s)
+			require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
+
+			require.NoError(t, fs.RemoveAll(testDir))
+			require.NoError(t, fs.Rename("away", testDir))
+			require.Equal(t, []string{"0/1=[value]"}, afterRestart(t, s, fs))
+			require.Equal(t, FormatVersion, formatOf(t, fs))
+		})
+	}
+}
+
 func TestALaterFormatIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)

@@ -46,7 +46,8 @@ type entry struct {
 	head        []byte
 	value       []byte
 	tail        []byte
-	base        place // Of an amendment: where its put is.
+	base        place   // Of an amendment: where its put is.
+	kept        *[]byte // Of an amendment: the value of that put, or nil. A pointer keeps all entries small.
 }
 
 // bytes returns the length of the entry's record.

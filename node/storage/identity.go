@@ -120,6 +120,12 @@ func (i *identity) change(by func(*identityFile)) error {
 	return nil
 }
 
+func (i *identity) allowsAmendments() bool {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.file.Format == AmendedVersion
+}
+
 // allowAmendments raises the format, so that a build that cannot read amendments refuses the directory.
 func (i *identity) allowAmendments() error {
 	return i.change(func(f *identityFile) { f.Format = AmendedVersion })

@@ -121,7 +121,7 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if !opts.Volatile {
 		log.trail.start(s.fs, log.files.path(log.active.number), log.file)
 	}
-	log.allowAmendments = s.identity.allowAmendments
+	log.allowAmendments = s.allowAmendments
 	s.forcer = startForcer(log, history, s.failure)
 	s.History = newHistory(s.forcer)
 	return nil
