@@ -170,9 +170,12 @@ func TestNothingRunsAfterClose(t *testing.T) {
 	_, err = n.Truncate(c.ctx, 1)
 	require.ErrorIs(t, err, ErrClosed)
 	require.ErrorIs(t, n.Healthy(c.ctx), ErrClosed)
+	var yielded []error
 	for _, err := range n.Deliveries(c.ctx, tob.Position{}) {
-		require.ErrorIs(t, err, ErrClosed)
+		yielded = append(yielded, err)
 	}
+	require.Len(t, yielded, 1)
+	require.ErrorIs(t, yielded[0], ErrClosed)
 	require.NoError(t, n.Close())
 }
 
