@@ -21,7 +21,12 @@ func (p *CASPaxos) Unearned() (epoch uint64) { return p.unearned }
 // each process makes the first configuration from its own settings.
 func (p *CASPaxos) votes() bool { return has(p.acceptors, p.self) || p.votesUnnamed() }
 
-// earned reports whether this storage may vote in a newer configuration.
+// earned reports whether this storage may vote in a newer configuration. It may if it votes already, or
+// if it has finished the copy that its own configuration asks for. Two things void both reasons:
+//
+//   - The storage has refused a vote before, so it is known to lack what this process once had.
+//   - The newer configuration has the process as a learner since another epoch. The process was then removed
+//     and added again, and this storage has missed that. The vote rests on a copy that it has never made.
 func (p *CASPaxos) earned(c Configuration) bool {
 	if !p.demandsCopy {
 		return true

@@ -32,15 +32,28 @@ const (
 	queuedWindows = 4
 )
 
-// chase follows how quickly one process delivers what another one has.
+// chase follows how quickly one process delivers what another one has. It takes the other's nextBatch as a
+// goal, and counts the heartbeats until the process has reached that. A process is fed while a catch-up
+// brings it old instances, which shows nothing about new ones. At each heartbeat the first row that fits
+// applies:
+//
+//	the goal is   and the process                       its pace       the goal
+//	reached       was timely, and is not fed            rises by one   is renewed
+//	reached                                             stays          is renewed
+//	open          is still timely                       stays          stays
+//	open          may trail, is neither fed nor Behind  is Trailing    stays
+//	open                                                is Behind      is renewed
+//
+// Timely means fewer than goalBeats heartbeats. A chase begins Behind, and its first heartbeat only takes a
+// goal. So a process needs two goals to become Abreast. The chase of another process has no further rule, and
+// never lets it trail.
 type chase struct {
 	pace  Pace
 	goal  register.Instance // What the other one had at an earlier heartbeat, 0 before the first.
 	beats int               // The heartbeats since then, up to trailBeats.
 }
 
-// follow takes a regular heartbeat. Each goal that is reached in time raises the pace, unless a catch-up has
-// brought it. A late process may trail, or else begins anew.
+// follow takes a regular heartbeat, by the table of chase.
 func (c *chase) follow(next, goal register.Instance, fed, mayTrail bool) {
 	if next < c.goal {
 		c.beats = min(c.beats+1, trailBeats)
@@ -61,7 +74,17 @@ func (c *chase) follow(next, goal register.Instance, fed, mayTrail bool) {
 	c.goal, c.beats = goal, 0
 }
 
-// ownChase is the chase of this process after a peer.
+// ownChase is the chase of this process after a peer. This process knows more of itself, so followOwnPace
+// puts rules around the table of chase. They apply in this order:
+//
+//  1. It is Abreast if it has all that the peer has told of. A leader needs only its goal. No other rule
+//     applies then.
+//  2. The table applies. It may trail for trailBeats, or as long as full links explain its lag.
+//  3. It is at least Trailing if it has delivered without being fed, and is near the peer.
+//  4. It is at most Trailing if it has no room for the peer's next instance.
+//
+// Two events outside that function set the pace too. Met begins a new chase. And followPaces makes the
+// process Abreast of each peer whose last word it has reached.
 type ownChase struct {
 	chase
 	told register.Instance // The last nextBatch of the peer.
@@ -114,22 +137,28 @@ func (t *TOB) Met(p process.ID, told omega.Progress) {
 	if t.pipe(p) != nil {
 		o.chase, o.ground = chase{}, ground{}
 	}
-	if o.own.Value = (ownChase{}); t.leader == t.self && told.Next <= uint64(t.next)+uint64(len(t.open)) {
-		o.own.Value.pace = Abreast // A follower that counts votes may know these decisions first.
+	o.own.Value = ownChase{}
+	// A follower that counts votes may know the decisions of the leader's open instances first. A leader that
+	// began Behind for that would lose the lead whenever such a follower connects.
+	aheadOnlyByOpen := told.Next <= uint64(t.next)+uint64(len(t.open))
+	if t.leader == t.self && aheadOnlyByOpen {
+		o.own.Value.pace = Abreast
 	}
 	if t.delivers {
 		t.followOwnPace(&o.own.Value, told)
 	}
 }
 
-// followPaces follows a heartbeat, as far as its sender is believed.
+// followPaces follows a heartbeat, as far as its sender is believed. It advances two chases: that of this
+// process after the sender, and that of the sender after this process.
 func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 	o := t.peer(from)
-	if o.early.heard {
+	if o.early.heard { // Heartbeats are the clock of a chase, and one between two intervals is no tick.
 		return
 	}
 	t.followOwnPace(&o.own.Value, told)
-	for _, p := range t.Configurations.All() { // A peer may have sent its last heartbeat.
+	// A peer may have sent its last heartbeat. Its chase would then keep this process Behind.
+	for _, p := range t.Configurations.All() {
 		if c := &t.peer(p).own.Value; c.goal != 0 && t.hasAll(c.told) {
 			c.pace = Abreast
 		}
@@ -140,6 +169,7 @@ func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 		o.chase.follow(o.next, t.next-queued, o.feed != nil, false)
 		o.ground.follow(o.next, t.next, len(t.Configurations.All())-1)
 	} else if t.leader == t.self && (c.Target != nil || c.Learners != nil) {
+		// Without a pipe, only a change of the members asks for the sender's pace.
 		o.chase.follow(o.next, t.next, false, false)
 	}
 }

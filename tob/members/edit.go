@@ -54,7 +54,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	if err != nil {
 		return Configuration{}, err
 	}
-	if e.Cancel {
+	if e.Cancel { // The newcomers of the waiting change leave, unless this edit gives them a role.
 		e.Remove = ids.Union(e.Remove, ids.Without(c.Strangers(), e.Named()))
 	}
 	if e.callsOff(c) {
@@ -62,15 +62,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	}
 	next := c.Successor()
 	next.Disks = disks
-	goal := ids.Without(ids.Union(c.Goal(), e.Add), e.Learn, e.Remove)
-	stay := ids.Without(c.Members, e.Learn)
-	next.Learners = ids.Without(ids.Union(c.Learners, e.Learn, ids.Without(e.Add, stay)),
-		e.Remove, ids.Those(e.Add, func(p process.ID) bool { return slices.Contains(stay, p) }))
-	next.Auxiliaries = ids.Without(ids.Union(c.Auxiliaries, e.Assist), e.Remove)
-	next.Leaving = ids.Union(c.Leaving, ids.Without(e.Remove, c.Members, c.Retired))
-	if next.Target = goal; slices.Equal(goal, c.Members) {
-		next.Target = nil
-	}
+	goal := e.applyToRoles(c, &next)
 	next.Homes = nil
 	for _, p := range next.Processes() {
 		h := c.Home(p)
@@ -102,6 +94,33 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 		}
 	}
 	return next, nil
+}
+
+// applyToRoles sets the roles of the configuration that follows c, and returns the future members. No edit
+// changes Members itself. The leader moves them to Target in a later step, once the joiners have caught up.
+func (e Edit) applyToRoles(c Configuration, next *Configuration) (goal []process.ID) {
+	// The edit builds on the change that waits, if there is one.
+	goal = ids.Without(ids.Union(c.Goal(), e.Add), e.Learn, e.Remove)
+	next.Target = goal
+	if slices.Equal(goal, c.Members) {
+		next.Target = nil
+	}
+
+	// An added process catches up as a learner, unless it is a member. A member is among the learners only
+	// while its demotion waits, and to add it calls that off.
+	voters := ids.Without(c.Members, e.Learn)
+	joiners := ids.Without(e.Add, voters)
+	confirmed := ids.Those(e.Add, ids.In(voters))
+	learners := ids.Union(c.Learners, e.Learn, joiners)
+	next.Learners = ids.Without(learners, e.Remove, confirmed)
+
+	// An auxiliary keeps no history, so it has nothing to catch up on.
+	next.Auxiliaries = ids.Without(ids.Union(c.Auxiliaries, e.Assist), e.Remove)
+
+	// A removed member votes until the later step drops it. Any other process begins to leave at once.
+	dismissed := ids.Without(e.Remove, c.Members, c.Retired)
+	next.Leaving = ids.Union(c.Leaving, dismissed)
+	return goal
 }
 
 // Successor is the same configuration with the next number, and without From and Origin.
