@@ -300,7 +300,7 @@ func upgrades(scripts string, packages []string) func() (job, bool) {
 	return func() (job, bool) { return job{args: args, units: len(packages)}, len(packages) > 0 }
 }
 
-// races runs the sweeps under the race detector. The script .ci/run has them without it.
+// races runs the sweeps and the etcd example under the race detector. The script .ci/run has them without it.
 func races(scripts string) func() (job, bool) {
 	args := []string{"bash", filepath.Join(scripts, "tests"), "sweeps"}
 	return func() (job, bool) { return job{args: args, units: 1}, true }
