@@ -44,9 +44,8 @@
 //
 // Each owner sends an nth of the messages to n − 1 others. That bounds the throughput at n / (n − 1) times
 // the bandwidth of a link. But an owner waits for answers that queue behind proposals, so its link idles
-// while another owner has more to send. In virtual time, the season reaches 0.93 of the bound with a full
-// window. With the shorter queues of the picture in docs/benchmarks.md it reaches 0.83. That picture's real
-// processes on two cores reach 0.73 to 0.88, and five of them deliver 3.9 times as much as etcd/raft.
+// while another owner has more to send. Shorter queues make that worse. docs/benchmarks.md has the
+// measurements.
 //
 // # Departures from the paper
 //

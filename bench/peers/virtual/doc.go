@@ -5,8 +5,5 @@
 //
 //	go test -C bench/peers ./virtual -v -tags hunt -timeout 30m
 //
-// TestSilentClients measures the cost of 65,000 idle clients. At commit d7a50eec, a message then took 1.26
-// times the processor time (1.16 to 1.31 in five pairs), for garbage collection and lookups in the table of
-// clients. The first million messages took up to 1.5 times as much. Many clients make checkpoints rarer, so
-// the log first grows.
+// TestSilentClients measures the cost of 65,000 idle clients: see docs/performance-notes.md.
 package virtual
