@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
@@ -71,11 +72,26 @@ func (d *disk) stall(stalled bool) {
 }
 
 // awaitDrive waits until the drive has taken so many bytes, or the disk has failed.
-func (d *disk) awaitDrive(bytes int) {
+func (d *disk) awaitDrive(bytes int) { d.drive.serve(bytes, d.failure()) }
+
+// awaitFsync waits for the time of an fsync. It returns the error of a disk that fails meanwhile.
+func (d *disk) awaitFsync() error {
+	needed := d.drive.fsyncs.next()
+	if needed == 0 {
+		return nil
+	}
+	select {
+	case <-time.After(needed):
+	case <-d.failure():
+	}
+	return d.MaybeError(errorfs.Op{Kind: errorfs.OpFileSync})
+}
+
+// failure returns a channel that is closed once the disk has failed.
+func (d *disk) failure() <-chan struct{} {
 	d.mu.Lock()
-	failed := d.failed
-	d.mu.Unlock()
-	d.drive.serve(bytes, failed)
+	defer d.mu.Unlock()
+	return d.failed
 }
 
 // fail makes all operations fail from now on.

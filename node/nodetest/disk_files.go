@@ -38,7 +38,21 @@ func (d *disk) ReuseForWrite(from, to string, category vfs.DiskWriteCategory) (v
 	return d.onDrive(f, to), nil
 }
 
-// file is an open file whose writes pass the drive.
+// OpenDir implements vfs.FS.
+func (d *disk) OpenDir(name string) (vfs.File, error) {
+	f, err := d.FS.OpenDir(name)
+	if err != nil {
+		return nil, err
+	}
+	return &file{File: f, disk: d, inIndex: isIndex(d.PathBase(name))}, nil
+}
+
+// isIndex reports whether the folder of a name holds the index of the history.
+func isIndex(folder string) bool {
+	return strings.TrimSuffix(folder, durable.TempSuffix) == indexFolder
+}
+
+// file is an open file or folder whose writes and fsyncs pass the drive.
 type file struct {
 	vfs.File
 	disk       *disk
@@ -53,7 +67,7 @@ func (d *disk) onDrive(f vfs.File, path string) *file {
 		File:       f,
 		disk:       d,
 		newSegment: folder == logFolder && strings.HasSuffix(path, durable.TempSuffix),
-		inIndex:    strings.TrimSuffix(folder, durable.TempSuffix) == indexFolder,
+		inIndex:    isIndex(folder),
 	}
 }
 
@@ -74,6 +88,23 @@ func (f *file) WriteAt(p []byte, at int64) (int, error) {
 	n, err := f.File.WriteAt(p, at)
 	f.disk.drive.written.Add(int64(n))
 	return n, err
+}
+
+// Sync implements vfs.File.
+func (f *file) Sync() error { return f.delayed(f.File.Sync) }
+
+// SyncData implements vfs.File.
+func (f *file) SyncData() error { return f.delayed(f.File.SyncData) }
+
+// delayed does an fsync at the end of its time. The index does not wait: see pass.
+func (f *file) delayed(fsync func() error) error {
+	if f.inIndex {
+		return fsync()
+	}
+	if err := f.disk.awaitFsync(); err != nil {
+		return err
+	}
+	return fsync()
 }
 
 // onlyReserves reports whether a write fills a new segment with zeros. On ext4 and XFS, a log under load

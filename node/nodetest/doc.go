@@ -4,7 +4,7 @@
 //
 //	Uses       node, node/storage, node/disks; vfs.MemFS for the disks
 //	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Limit, Heal;
-//	           LimitDisk, StallDisk, ResumeDisk, FailDisk, Files; Broadcast, Carried, Written;
+//	           LimitDisk, DelayFsyncs, StallDisk, ResumeDisk, FailDisk, Files; Broadcast, Carried, Written;
 //	           AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
 //
 // Properties:

@@ -11,6 +11,7 @@ import (
 type drive struct {
 	turn    chan struct{} // Full while a write is served. A wait for a mutex would stop virtual time.
 	written atomic.Int64  // In bytes.
+	fsyncs  fsyncTimes
 
 	mu      sync.Mutex
 	rate    int64         // In bytes a second, 0 for no limit.

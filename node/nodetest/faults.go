@@ -92,7 +92,7 @@ func (c *Cluster) start(m *member) (*node.Node, error) {
 	opened, err := c.config.open(config)
 	if err != nil {
 		// Writes that wait for a slow drive must end. Any other disk stays usable for the caller's Open.
-		if rate, _ := m.drive.speed(); rate > 0 {
+		if rate, _ := m.drive.speed(); rate > 0 || m.drive.fsyncs.delayed() {
 			d.fail(ErrKilled)
 		}
 		return nil, errors.Join(err, d.unlock())
@@ -175,7 +175,7 @@ func (c *Cluster) thatRun(ids []process.ID) (all []*member) {
 // once, also for writes that wait, and over all starts of the process.
 //
 // Each write to a file waits for the earlier writes to that disk, and then takes the time of its bytes, as a
-// direct write does. Reads and fsyncs take no time. Neither do the zeros in a new segment of the log.
+// direct write does. The rate does not apply to reads, fsyncs, or the zeros in a new segment of the log.
 // The index of the history takes its share of the disk, and does not wait for it.
 //
 // In a bubble of testing/synctest, time stands still while a goroutine waits for a mutex. So an application
@@ -187,6 +187,21 @@ func (c *Cluster) LimitDisk(id process.ID, bytesPerSecond int64) {
 			bytesPerSecond, id)
 	}
 	c.member(id).drive.limit(bytesPerSecond)
+}
+
+// DelayFsyncs makes the next fsync on the disk of a process take a time, and then one in every so many.
+// The others take no time. So (id, time.Second, 1) makes all fsyncs slow, and (id, 0, 1) ends that.
+// The setting holds over all starts of the process. An fsync that has begun keeps its time.
+//
+// The fsyncs of all files and folders count, except those of the history's index. They do not wait for each
+// other. An fsync makes nothing durable before its end. The note on mutexes at LimitDisk applies here too.
+func (c *Cluster) DelayFsyncs(id process.ID, by time.Duration, every int) {
+	c.t.Helper()
+	if by < 0 || every < 1 {
+		c.t.Fatalf("nodetest: %v for one in %d fsyncs of %v: expected 0s or more, for one in 1 or more",
+			by, every, id)
+	}
+	c.member(id).drive.fsyncs.set(by, every)
 }
 
 // StallDisk makes the disk of a process hang: all operations wait until ResumeDisk.
