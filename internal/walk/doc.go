@@ -50,6 +50,14 @@
 // A process may be ready while its slow disk still stores what it has caught up on. So the operator lets such
 // a disk come to rest before a burst, and before the steps of OW12, OW16 and OW17.
 //
+// The step Degrade, in every twelfth walk, makes fsyncs take 0.5 to 2.5 s while each process has a client.
+// A walk on thin links leaves it out. The step hits all disks or one. Each fsync is slow, or one in two, or
+// one in ten. A process may be down meanwhile:
+//
+//	OW21 Prompt    once each client has two answers, a write takes at most the time of 6 slow fsyncs;
+//	               the bound is 9 for registers, and 12 for another variant than the default
+//	OW22 Awake     in the whole step, an event loop waits for at most the time of one slow fsync
+//
 // One property judges the walk itself:
 //
 //	OW20 Walks     a drawn walk takes at least one step
@@ -71,7 +79,7 @@
 //
 // The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
 // stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
-// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 and OW20, and:
+// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, and:
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s

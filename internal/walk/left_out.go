@@ -106,6 +106,9 @@ func (s Step) endsAProcess() bool {
 	if s.Do == Burst {
 		return s.P != 0
 	}
+	if s.Do == Degrade {
+		return s.Q != 0
+	}
 	return s.is(Stop, Kill, PowerCut, Lose, Empty, Move, Salvage, Roll, Cycle, Evict, Block, RotHistory)
 }
 

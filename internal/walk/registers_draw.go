@@ -11,7 +11,7 @@ import (
 
 // DrawRegisters is Draw for the subject Registers. Every tenth walk is a short one, with long values on thin
 // links. Every third begins in distant regions. Every sixth has bursts on slow disks. Another sixth
-// begins with a new voter that loses its directory.
+// begins with a new voter that loses its directory. A further sixth has slow fsyncs, unless links are thin.
 func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
@@ -36,7 +36,11 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}
-	return judgeSteps(playRegisters(t, s, d.keepingMachinesOnRegisters(seed)))
+	next := d.keepingMachinesOnRegisters(seed)
+	if seed%6 == 2 {
+		next = withDegrade(seed, next)
+	}
+	return judgeSteps(playRegisters(t, s, next))
 }
 
 func registersWeights() []int {

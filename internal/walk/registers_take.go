@@ -93,6 +93,8 @@ func (k *keeper) can(s Step) bool {
 		return k.Bursts
 	case Burst:
 		return k.canBurst(s)
+	case Degrade:
+		return k.canDegrade(s)
 	case Backup:
 		return k.settled && k.owes(p)
 	case Restore:
@@ -195,6 +197,8 @@ func (k *keeper) do(s Step) {
 		k.throttled = true
 	case Burst:
 		k.burden(s)
+	case Degrade:
+		k.degrade(s)
 	case Backup:
 		k.unhindered(0, func() { k.backup(p) })
 	case Restore:

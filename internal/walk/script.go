@@ -121,7 +121,11 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d, s := begin(seed, variants(), variant)
-	return judgeSteps(play(t, s, d.keepingMachines(seed)))
+	next := d.keepingMachines(seed)
+	if seed%12 == 10 {
+		next = withDegrade(seed, next)
+	}
+	return judgeSteps(play(t, s, next))
 }
 
 // judgeSteps adds OW20 to the result of a drawn walk.

@@ -2,7 +2,10 @@
 
 package walk
 
-import "testing"
+import (
+	"testing"
+	"time"
+)
 
 var (
 	burstsOnThree = Setting{Founders: 3, Bursts: true}
@@ -15,4 +18,8 @@ func TestSlowDisksDrainABurst(t *testing.T) {
 
 func TestSlowDisksDrainABurstInWhichTheLeaderRestarts(t *testing.T) {
 	story(t, burstsOnThree, bothEngines, Step{Do: Throttle}, Step{Do: Burst, P: 1, N: 3})
+}
+
+func TestSlowFsyncsServeWhileAProcessIsDown(t *testing.T) {
+	story(t, Setting{Founders: 3}, bothEngines, Step{Do: Degrade, Q: 3, N: 1, Fsync: 2 * time.Second})
 }

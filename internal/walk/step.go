@@ -61,6 +61,8 @@ const (
 	// These kinds are for walks with bursts.
 	Throttle // The disk of P is the only slow one from now on. If P is 0, all disks are slow.
 	Burst    // Send N long writes at once. P loses its power meanwhile and restarts, unless it is 0.
+	// Degrade makes one in N fsyncs slow for a while: at P, or at all if P is 0. Q is down, unless it is 0.
+	Degrade
 	kinds
 )
 
@@ -96,13 +98,15 @@ type Step struct {
 	Busy time.Duration
 	// Away is how long each process of a Cycle is down before a client writes. With 0 the cluster is idle.
 	Away time.Duration
+	// Fsync is the time of a slow fsync in a Degrade.
+	Fsync time.Duration
 	// SameMachine gives the newcomer of a Replace the address of P, which has lost its disk.
 	SameMachine bool
 }
 
 // String tells an operator what to do.
 func (s Step) String() string {
-	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.command())
+	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.degradeWords(), s.command())
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
 	}

@@ -48,6 +48,8 @@ func (o *operator) possible(s Step) bool {
 		return o.Bursts
 	case Burst:
 		return o.canBurst(s)
+	case Degrade:
+		return o.canDegrade(s)
 	case RotHistory, RotSnapshot:
 		return o.canRot(s)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
@@ -138,6 +140,8 @@ func (o *operator) do(s Step, must bool) bool {
 		o.throttled = true
 	case Burst:
 		o.burden(s)
+	case Degrade:
+		o.degrade(s)
 	case RotHistory:
 		o.rotHistory(without([]process.ID{s.P, s.Q}, 0), s.N == 1)
 	case RotSnapshot:
