@@ -102,8 +102,8 @@ package node
 // One goroutine at a time runs iterations. The goroutine that has read packets does so itself, unless
 // another one is at it. That saves a goroutine switch, which takes longer than the iteration. Requests,
 // timers and the ends of fsyncs wake a goroutine that the loop has for them. The loop waits for an fsync
-// only if that is small (64 KiB) and no mail waits. Otherwise another goroutine does it, and its end is
-// mail.
+// only if that is small (64 KiB), no mail waits, and the disk is quick: see storage.Storage.ForceIfQuick.
+// Otherwise another goroutine does it, and its end is mail.
 //
 // Some messages are not urgent, and wait up to 500 µs for the next one to the same process, which saves a
 // write:

@@ -19,7 +19,7 @@ type forcedLog interface {
 	StoredValues(space byte, yield func(key uint64, rec, value []byte) bool)
 	Force(done func(error))
 	ForceNow() (forced bool, err error)
-	NextForceIsShort() bool
+	ForceIfQuick() (forced bool, err error)
 	Backlog() int
 	Standstill() time.Duration
 }
@@ -149,8 +149,8 @@ func (s *store) Stored(space process.Space, yield func(key uint64, record proces
 }
 
 // force makes everything that was put in this iteration durable, with one fsync. The loop does that itself if
-// it is idle and there is little to write. Then done is true, and the callbacks have run. Otherwise a
-// goroutine of the storage does it.
+// it is idle, there is little to write, and the disk is quick. Then done is true, and the callbacks have run.
+// Otherwise a goroutine of the storage does it.
 func (s *store) force(idle bool) (done bool) {
 	if s.put == 0 {
 		return false
@@ -158,15 +158,13 @@ func (s *store) force(idle bool) (done bool) {
 	if s.trial.leads != nil {
 		s.watchForTrial()
 	}
-	if s.atOnce || idle && s.put <= forceNowBytes && s.log.NextForceIsShort() {
-		if forced, err := s.log.ForceNow(); forced {
-			dones := s.dones
-			s.put, s.dones, s.spare = 0, s.spare, nil
-			if err == nil {
-				s.run(dones)
-			}
-			return err == nil
+	if forced, err := s.forceOnLoop(idle); forced {
+		dones := s.dones
+		s.put, s.dones, s.spare = 0, s.spare, nil
+		if err == nil {
+			s.run(dones)
 		}
+		return err == nil
 	}
 	if len(s.forcing) == 0 {
 		s.beginWait()
@@ -177,6 +175,17 @@ func (s *store) force(idle bool) (done bool) {
 	s.put, s.dones, s.spare = 0, s.spare, nil
 	s.log.Force(s.toldForced)
 	return false
+}
+
+// forceOnLoop does the fsync if the loop may wait for it.
+func (s *store) forceOnLoop(idle bool) (forced bool, err error) {
+	switch {
+	case s.atOnce:
+		return s.log.ForceNow()
+	case idle && s.put <= forceNowBytes:
+		return s.log.ForceIfQuick()
+	}
+	return false, nil
 }
 
 // forced is called after each fsync, on a goroutine of the storage. After a failure the callbacks do not run.

@@ -25,7 +25,7 @@ type disk struct {
 	standstill time.Duration
 
 	now       bool // ForceNow succeeds.
-	rolls     bool // The next force begins a segment.
+	slow      bool // ForceIfQuick does nothing.
 	failed    error
 	forcedNow int // How often it has.
 }
@@ -44,10 +44,16 @@ func (d *disk) ForceNow() (bool, error) {
 	return d.now, d.failed
 }
 
+func (d *disk) ForceIfQuick() (bool, error) {
+	if d.slow {
+		return false, nil
+	}
+	return d.ForceNow()
+}
+
 func (d *disk) Forget(_ byte, below uint64) { d.forgets = append(d.forgets, below) }
 func (d *disk) Force(done func(error))      { d.forces = append(d.forces, done) }
 func (d *disk) Standstill() time.Duration   { return d.standstill }
-func (d *disk) NextForceIsShort() bool      { return !d.rolls }
 func (d *disk) Backlog() int                { return d.backlog }
 
 func (d *disk) StoredValues(space byte, yield func(key uint64, rec, value []byte) bool) {
@@ -309,10 +315,10 @@ func TestALittleIsForcedAtOnce(t *testing.T) {
 	require.Len(t, d.forces, 2)
 
 	d.now = true
-	d.rolls = true
+	d.slow = true
 	put()
-	require.False(t, s.force(true), "it may wait for a new file")
-	d.rolls = false
+	require.False(t, s.force(true), "the disk is slow")
+	d.slow = false
 	s.put = forceNowBytes + 1
 	require.False(t, s.force(true), "it is much")
 	s.atOnce = true

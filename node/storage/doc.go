@@ -19,8 +19,8 @@
 //	Implements   process.Disk and tob.History, at the level of bytes
 //	Uses         a file system with fsync and fdatasync, and an exclusive lock on a file
 //
-//	Requests     Open, Put, PutValue, Amend, AmendValue, Forget, Force, ForceNow, Stored, StoredValues,
-//	             History (Append, Force, Read, ReadAt, Stored, Truncate, Begin)
+//	Requests     Open, Put, PutValue, Amend, AmendValue, Forget, Force, ForceNow, ForceIfQuick, Stored,
+//	             StoredValues, History (Append, Force, Read, ReadAt, Stored, Truncate, Begin)
 //	Indications  done of a Force, Failed
 //
 // Properties:

@@ -46,6 +46,7 @@ type work struct {
 	small   []byte // Heads and tails of the entries.
 	bytes   int64
 	batches int         // Bytes of batches that are not the value of a put.
+	amends  bool        // An entry is an amendment.
 	done    func(error) // Nil if no force was asked for.
 }
 
@@ -70,6 +71,9 @@ func (f *forcer) add(e entry) {
 	}
 	w.bytes += int64(e.bytes())
 	f.backlog.Add(int64(e.bytes()))
+	if e.kind == kindAmendment {
+		w.amends = true
+	}
 	if e.kind == kindBatch {
 		w.batches += len(e.value)
 		f.batches.Add(int64(len(e.value)))
@@ -125,7 +129,8 @@ func (f *forcer) writeSoon() {
 }
 
 // forceInline forces before it returns. It does nothing if other work waits or is being written.
-func (f *forcer) forceInline() (forced bool, err error) {
+// The goroutine does the maintenance after the force, unless maintainInline then reports true.
+func (f *forcer) forceInline(maintainInline func() bool) (forced bool, err error) {
 	f.mu.Lock()
 	if f.writing || len(f.queue) > 0 {
 		f.mu.Unlock()
@@ -136,7 +141,8 @@ func (f *forcer) forceInline() (forced bool, err error) {
 	f.stored = nil
 	one := [1]*work{f.adding}
 	synced, err := f.write(one[:], true)
-	if err == nil {
+	handOver := !maintainInline()
+	if err == nil && !handOver {
 		err = f.maintain()
 	}
 	f.mu.Lock()
@@ -144,6 +150,9 @@ func (f *forcer) forceInline() (forced bool, err error) {
 	f.publish(synced)
 	f.mu.Unlock()
 	f.adding.reset()
+	if handOver {
+		f.writeSoon() // Maintenance follows each piece of work, also an empty one.
+	}
 	return true, err
 }
 

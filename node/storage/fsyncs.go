@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"cmp"
 	"io"
 	"math/bits"
 	"sync/atomic"
@@ -41,6 +42,8 @@ type fsyncTimer struct {
 	begun  atomic.Int64  // The time of the current write, 0 between writes.
 	sum    atomic.Int64
 	counts [fsyncBuckets + 1]atomic.Uint64
+
+	probation probation // It belongs to the goroutine that uses the log.
 }
 
 // now is above 0.
@@ -49,6 +52,16 @@ func (t *fsyncTimer) now() time.Duration { return time.Since(t.origin) + 1 }
 func (t *fsyncTimer) begin() { t.begun.Store(int64(t.now())) }
 
 func (t *fsyncTimer) end() { t.begun.Store(0) }
+
+// synced takes account of an fsync that ends now. The probation also counts the earlier part of the current
+// write, because a throttled page cache holds a writer up as a slow fsync does.
+func (t *fsyncTimer) synced(begun time.Duration) {
+	now := t.now()
+	took := now - begun
+	writeBegun := cmp.Or(time.Duration(t.begun.Load()), begun)
+	t.probation.note(max(took+t.direct, now-writeBegun))
+	t.add(took)
+}
 
 // add counts an fsync.
 func (t *fsyncTimer) add(took time.Duration) {

@@ -210,9 +210,14 @@ func (x *historyIndex) holdsSegment() bool {
 	return x.unflushedRecords > 0 && x.unflushedFrom < x.log.active.number && x.log.halfFull()
 }
 
+// mustAwaitFlush reports whether a flush goes on, and the table has too many rows in memory.
+func (x *historyIndex) mustAwaitFlush() bool {
+	return x.flushDone != nil && x.rowsSet+x.rowsFlushing+len(x.unset) > x.maxRows
+}
+
 // awaitFlush waits for the end of a flush if the table has too many rows in memory.
 func (x *historyIndex) awaitFlush() error {
-	if x.flushDone == nil || x.rowsSet+x.rowsFlushing+len(x.unset) <= x.maxRows {
+	if !x.mustAwaitFlush() {
 		return nil
 	}
 	select {

@@ -187,7 +187,7 @@ func (l *forcedLog) sync() error {
 	if err := l.syncData(); err != nil {
 		return err
 	}
-	l.fsyncs.add(l.fsyncs.now() - begun)
+	l.fsyncs.synced(begun)
 	if forced := l.w.position() - l.w.synced; forced < l.spares.direct.bulk {
 		l.smallForces += forced
 	}

@@ -3,8 +3,8 @@ package storage
 // Put replaces the record of a key, in a space below 255. It only buffers, see Backlog: the record is
 // durable after the next Force. Put keeps rec, which must not change any more.
 //
-// One goroutine calls Put, PutValue, Amend, AmendValue, Forget, Force, ForceNow and Stored, the same as the
-// History's methods. They panic in a crash-stop process, which has no records.
+// One goroutine calls Put, PutValue, Amend, AmendValue, Forget, Force, ForceNow, ForceIfQuick and Stored, the
+// same as the History's methods. They panic in a crash-stop process, which has no records.
 func (s *Storage) Put(space byte, key uint64, rec []byte) { s.PutValue(space, key, nil, rec, nil) }
 
 // PutValue is Put of the record head ‖ value ‖ tail. It copies head and tail, which should be short. It
@@ -36,10 +36,13 @@ func (s *Storage) Force(done func(error)) { s.log().force(done) }
 // ForceNow forces before it returns. Then forced is true, and everything is durable or err is a
 // *FailedError. If another force runs or waits, it does nothing, and forced is false. It saves two
 // goroutine switches when there is little work, but the caller waits for the disk.
-func (s *Storage) ForceNow() (forced bool, err error) { return s.log().forceInline() }
+func (s *Storage) ForceNow() (forced bool, err error) {
+	always := func() bool { return true }
+	return s.log().forceInline(always)
+}
 
 // NextForceIsShort reports whether ForceNow would force, write little, and stay in the active segment. A new
-// segment may have to wait for many MiB of zeros. An event loop asks this before it waits for the disk.
+// segment may have to wait for many MiB of zeros. An event loop uses ForceIfQuick, which asks this too.
 func (s *Storage) NextForceIsShort() bool { return s.log().nextIsShort() }
 
 // Stored calls yield with the records of a space that Open found, in ascending order of keys, until yield

@@ -28,7 +28,10 @@ func (l *forcedLog) resume(proven int64) error {
 	if err := rewrite(file, from, end); err != nil {
 		return err
 	}
-	return file.Sync()
+	begun := l.fsyncs.now()
+	err = file.Sync()
+	l.fsyncs.probation.note(l.fsyncs.now() - begun)
+	return err
 }
 
 // requireWholeFile returns a CorruptError if the file of the active segment ends within a record. It is

@@ -21,10 +21,16 @@ const rollsWith = 16
 // prepared. Then the header is forced together with what is added next. In the middle of a force, a new
 // segment would cost a force of its own. If nothing is added, the next Force forces the header alone.
 func (l *forcedLog) rollEarly() error {
-	if l.headerOnly || l.size-l.w.position() > l.size/rollsWith || !l.durable() || !l.spares.isPrepared() {
+	if !l.rollIsDue() {
 		return nil
 	}
 	return l.roll(0)
+}
+
+// rollIsDue reports whether rollEarly would begin a new segment.
+func (l *forcedLog) rollIsDue() bool {
+	nearlyFull := l.size-l.w.position() <= l.size/rollsWith
+	return nearlyFull && !l.headerOnly && l.durable() && l.spares.isPrepared()
 }
 
 // roll closes the active segment, and begins the next one for an entry of so many bytes.
