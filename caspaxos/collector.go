@@ -20,6 +20,8 @@ type collector struct {
 	// grace is added to patienceTicks and giveWayTicks, so that both outlast a slow collection.
 	// It is twice the ticks of the last completed collection and of all that have broken off since.
 	grace uint64
+	// shortAnswers counts the last looks of the sieve that have met no long value: see mostLooks.
+	shortAnswers int
 
 	number  uint64 // Identifies the collection in its messages.
 	poll    *poll
@@ -101,6 +103,7 @@ func (c *collector) call(cells []*cell, asker process.ID) {
 	c.buried = cells
 	if len(cells) > 0 {
 		c.asker = asker
+		c.shortAnswers = 0
 		config := &c.part.standing.Configuration
 		c.enter(calling, config.Members(), Install{*config})
 	}

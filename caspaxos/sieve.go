@@ -7,7 +7,7 @@ import "slices"
 // make further accepts wait. Safety does not depend on the sieve.
 //
 // The sieve begins when all members have answered the call or the last collection, which each does after an
-// fsync. So earlier promises are answered by then. A key is left out in these cases:
+// fsync. So the promises from before that request are answered. A key is left out in these cases:
 //
 //   - This process is changing it.
 //   - The copy that wanted the collection has a value, durable or not.
@@ -24,6 +24,26 @@ type sieve struct {
 // time between two sweeps with the default limits.
 const sweepTicks = 10
 
+const (
+	// keysPerLook limits a narrow sieve to one look for so many of Limits.Keys.
+	keysPerLook = 16
+	// shortAnswer is the most bytes of a state that keeps the sieve wide. A batch of them has 1 MiB.
+	shortAnswer = 256
+)
+
+// narrowLooks is how many looks a narrow sieve has in flight.
+func (c *collector) narrowLooks() int { return max(1, c.part.parts.Limits.Keys/keysPerLook) }
+
+// mostLooks is how many looks may be in flight. Each awaits the farthest acceptor, so only a wide sieve keeps
+// up with a backlog. But an answer has the whole value, and clients wait behind it on the link. So the sieve
+// is narrow after a call and after each long answer, until a narrow window has brought only short ones.
+func (c *collector) mostLooks() int {
+	if c.shortAnswers < c.narrowLooks() {
+		return c.narrowLooks()
+	}
+	return c.part.parts.Limits.Keys
+}
+
 // sift begins the step sifting.
 func (c *collector) sift() {
 	c.step = sifting
@@ -39,10 +59,9 @@ func (c *collector) sift() {
 }
 
 // siftMore asks the acceptors about further keys. After the last answer it goes on with step (a).
-// Each look awaits the farthest acceptor, so as many are in flight as step (a) has operations.
 func (c *collector) siftMore() {
 	p, s := c.part, &c.sieve
-	for len(s.unasked) > 0 && p.looks.sifting < p.parts.Limits.Keys {
+	for len(s.unasked) > 0 && p.looks.sifting < c.mostLooks() {
 		of := s.unasked[0]
 		s.unasked = s.unasked[1:]
 		switch {
@@ -63,6 +82,10 @@ func (c *collector) siftMore() {
 
 // onLooked takes a look that all acceptors have answered.
 func (c *collector) onLooked(k *look) {
+	c.shortAnswers = min(c.shortAnswers+1, c.narrowLooks())
+	if len(k.value) > shortAnswer {
+		c.shortAnswers = 0
+	}
 	hasValue := exists(k.value)
 	switch {
 	case hasValue && c.asker == 0:

@@ -219,38 +219,71 @@ const (
 	farRoundTrip = 200 * time.Millisecond
 )
 
-// newBacklog returns a cluster with a far p3, in which p1 has completed the first of so many collections.
-func newBacklog(t *testing.T, batches int) *sifting {
+// newDeletions returns a cluster with a far p3, in which p1 has deleted so many batches of keys.
+func newDeletions(t *testing.T, batches int) *sifting {
 	t.Helper()
 	options := caspaxos.DefaultOptions()
 	options.Limits.Keys = smallBatch
 	options.Limits.Batch = smallBatch
 	s := newSiftingWith(t, options, 1, 2, 3)
 	s.far = farRoundTrip / 2
-	for _, change := range []caspaxos.Change{caspaxos.Set{Value: []byte("x")}, caspaxos.Delete{}} {
-		open := batches * smallBatch
-		s.world.Call(1, func() {
-			for key := range open {
-				s.at(1).Change(strconv.Itoa(key), change, func(caspaxos.Outcome) { open-- })
-			}
-		})
-		s.until(time.Minute, func() bool { return open == 0 })
-	}
-	s.until(time.Minute, func() bool { return s.at(1).Collected() == 1 })
+	s.changeAll(1, batches, caspaxos.Set{Value: []byte("x")})
+	s.changeAll(1, batches, caspaxos.Delete{})
+	return s
+}
+
+func (s *sifting) changeAll(at process.ID, batches int, change caspaxos.Change) {
+	open := batches * smallBatch
+	s.world.Call(at, func() {
+		for key := range open {
+			s.at(at).Change(strconv.Itoa(key), change, func(caspaxos.Outcome) { open-- })
+		}
+	})
+	s.until(time.Minute, func() bool { return open == 0 })
+}
+
+// newBacklog returns such a cluster at the beginning of its third collection. The first has needed no look,
+// and the second has widened the sieve.
+func newBacklog(t *testing.T) *sifting {
+	t.Helper()
+	s := newDeletions(t, 5)
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
 	return s
 }
 
 // The prepares need only the near quorum. The sieve and the steps (a) to (d) each await p3.
 func TestABacklogTakesFiveRoundTripsToAFarMemberForEachBatch(t *testing.T) {
-	s := newBacklog(t, 4)
-	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	s := newBacklog(t)
+	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 3 })
 	require.EqualValues(t, 5, took/farRoundTrip)
 	require.Equal(t, 2*smallBatch, s.at(3).Copies())
 }
 
 func TestAFullSieveLeavesRoomForReads(t *testing.T) {
-	s := newBacklog(t, 3)
+	s := newBacklog(t)
 	begun := s.world.Now()
 	s.read(1, "k")
 	require.Zero(t, (s.world.Now()-begun)/s.far, "the read has waited for the looks at p3")
+}
+
+// p1 returns with the tombstones of keys that have got long values. Each answer to a look carries one.
+func TestTheSieveAsksForFewLongValuesAtATime(t *testing.T) {
+	s := newDeletions(t, 1)
+	s.pass(s.far) // The tombstones are durable.
+	s.world.Crash(1)
+	s.changeAll(2, 1, caspaxos.Set{Value: make([]byte, 1<<10)})
+	asked := map[string]bool{}
+	s.loses = func(from, _ process.ID, m process.Message) bool {
+		if look, is := m.(caspaxos.Look); is && from == 1 {
+			asked[look.Key] = true
+		}
+		_, sweeps := m.(caspaxos.Compare)
+		_, asks := m.(caspaxos.Ask)
+		return sweeps || asks
+	}
+	s.world.Start(1)
+	s.until(time.Minute, func() bool { return len(asked) > 0 })
+	const windows, narrow = 3, smallBatch / 16
+	s.pass(windows*farRoundTrip - s.far)
+	require.Len(t, asked, windows*narrow)
 }
