@@ -45,8 +45,8 @@ const (
 //	open                                                is Behind      is renewed
 //
 // Timely means fewer than goalBeats heartbeats. A chase begins Behind, and its first heartbeat only takes a
-// goal. So a process needs two goals to become Abreast. The chase of another process has no further rule, and
-// never lets it trail.
+// goal. So a process needs two goals to become Abreast. The chase of another process never lets it trail. A
+// new configuration begins it anew, and so does Met if there is a pipe.
 type chase struct {
 	pace  Pace
 	goal  register.Instance // What the other one had at an earlier heartbeat, 0 before the first.
@@ -77,8 +77,8 @@ func (c *chase) follow(next, goal register.Instance, fed, mayTrail bool) {
 // ownChase is the chase of this process after a peer. This process knows more of itself, so followOwnPace
 // puts rules around the table of chase. They apply in this order:
 //
-//  1. It is Abreast if it has all that the peer has told of. A leader needs only its goal. No other rule
-//     applies then.
+//  1. It is Abreast if it has all that the peer has told of, and is not fed. A process that has led since
+//     it took its goal needs only that goal. No other rule applies then.
 //  2. The table applies. It may trail for trailBeats, or as long as full links explain its lag.
 //  3. It is at least Trailing if it has delivered without being fed, and is near the peer.
 //  4. It is at most Trailing if it has no room for the peer's next instance.

@@ -224,8 +224,8 @@ func (f file) validNow(c *x509.Certificate) error {
 func outdated(c *x509.Certificate) (problem, remedy string) {
 	switch now := time.Now(); {
 	case now.After(c.NotAfter) && c.IsCA:
-		return "expired at " + stamp(c.NotAfter), `make a new CA: see "A certificate has expired" in ` +
-			"docs/recovery.md"
+		return "expired at " + stamp(c.NotAfter), `renew it; with "paxon certs", make a new CA: see ` +
+			`"A certificate has expired" in docs/recovery.md`
 	case now.After(c.NotAfter):
 		return "expired at " + stamp(c.NotAfter), "renew it"
 	case now.Before(c.NotBefore):
