@@ -6,7 +6,15 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"paxon/process"
 )
+
+// throttle gives a rate to the disk of a process, or with 0 to all disks. Bursts may follow.
+func (o *operator) throttle(slow process.ID) {
+	throttle(o.cluster, slow)
+	o.throttled = true
+}
 
 // canBurst reports whether a disk is slow, the cluster serves, and no change is under way.
 func (o *operator) canBurst(s Step) bool {

@@ -136,8 +136,7 @@ func (o *operator) do(s Step, must bool) bool {
 	case Leftover:
 		o.leftover(s.N == 1)
 	case Throttle:
-		throttle(o.cluster, s.P)
-		o.throttled = true
+		o.throttle(s.P)
 	case Burst:
 		o.burden(s)
 	case Degrade:

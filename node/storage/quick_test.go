@@ -71,6 +71,7 @@ func putAsALoop(t *testing.T, s *Storage) (inline bool) {
 
 func TestADiskIsQuickAgainAfterAHiccup(t *testing.T) {
 	onLaggingDisk(t, func(t *testing.T, s *Storage, fs *laggingFS) {
+		t.Helper()
 		const milliseconds = 20
 		for _, operation := range []*lag{&fs.fsync, &fs.write} {
 			operation.set(milliseconds * time.Millisecond)
@@ -112,6 +113,7 @@ func TestAStartFindsOutASlowDisk(t *testing.T) {
 
 func TestForceNowAlsoWaitsForASlowDisk(t *testing.T) {
 	onLaggingDisk(t, func(t *testing.T, s *Storage, fs *laggingFS) {
+		t.Helper()
 		fs.fsync.set(time.Second)
 		for range 2 {
 			s.Put(1, 1, []byte("x"))
@@ -125,6 +127,7 @@ func TestForceNowAlsoWaitsForASlowDisk(t *testing.T) {
 
 func TestAnAmendmentIsNotQuick(t *testing.T) {
 	onLaggingDisk(t, func(t *testing.T, s *Storage, _ *laggingFS) {
+		t.Helper()
 		require.True(t, putAsALoop(t, s))
 		s.Amend(1, 1, []byte("head"), nil)
 		require.False(t, putAsALoop(t, s))
@@ -134,6 +137,7 @@ func TestAnAmendmentIsNotQuick(t *testing.T) {
 
 func TestOnlyTheFirstForceOfASegmentIsNotQuick(t *testing.T) {
 	onLaggingDisk(t, func(t *testing.T, s *Storage, _ *laggingFS) {
+		t.Helper()
 		for s.forcer.log.active.number == 1 {
 			require.True(t, putAsALoop(t, s))
 		}
@@ -145,6 +149,7 @@ func TestOnlyTheFirstForceOfASegmentIsNotQuick(t *testing.T) {
 // To free the truncated segments takes a new segment, and so further fsyncs.
 func TestAQuickForceLeavesTruncatedSegmentsToTheGoroutine(t *testing.T) {
 	onLaggingDisk(t, func(t *testing.T, s *Storage, fs *laggingFS) {
+		t.Helper()
 		const batches = 10
 		for range batches {
 			s.History.Append(make([]byte, 5<<10), false)
