@@ -73,7 +73,8 @@ func withDegrade[O degrader](seed uint64, next func(O) (Step, bool)) func(O) (St
 		if !o.can(s) {
 			s.Q = 0 // The quorum may need each process.
 		}
-		if taken = o.can(s); taken {
+		if o.can(s) {
+			taken = true
 			return s, true
 		}
 		return next(o)

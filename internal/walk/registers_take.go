@@ -305,7 +305,8 @@ func (k *keeper) command(s Step) (e node.Edit) {
 	if s.N != Late {
 		k.cluster.Start(id)
 	}
-	if e.Addresses = map[process.ID]string{id: k.post(id).address}; s.Do == Learn {
+	e.Addresses = map[process.ID]string{id: k.post(id).address}
+	if s.Do == Learn {
 		e.Propose = []process.ID{id}
 	} else {
 		e.Add = []process.ID{id}
