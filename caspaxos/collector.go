@@ -20,7 +20,7 @@ type collector struct {
 	// grace is added to patienceTicks and giveWayTicks, so that both outlast a slow collection.
 	// It is twice the ticks of the last completed collection and of all that have broken off since.
 	grace uint64
-	// shortAnswers counts the last looks of the sieve that have met no long value: see mostLooks.
+	// shortAnswers counts the last looks of the sieve whose newest state was short: see mostLooks.
 	shortAnswers int
 
 	number  uint64 // Identifies the collection in its messages.

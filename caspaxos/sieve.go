@@ -36,7 +36,7 @@ func (c *collector) narrowLooks() int { return max(1, c.part.parts.Limits.Keys/k
 
 // mostLooks is how many looks may be in flight. Each awaits the farthest acceptor, so only a wide sieve keeps
 // up with a backlog. But an answer has the whole value, and clients wait behind it on the link. So the sieve
-// is narrow after a call and after each long answer, until a narrow window has brought only short ones.
+// is narrow after a call and after a key whose newest state is long, until a narrow window has no such key.
 func (c *collector) mostLooks() int {
 	if c.shortAnswers < c.narrowLooks() {
 		return c.narrowLooks()
