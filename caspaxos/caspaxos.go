@@ -331,6 +331,10 @@ func (p *CASPaxos) Receive(from process.ID, m Message) (accepted bool) {
 		p.driver.onCaught(from, m)
 	case Collect:
 		p.collector.onCollect(from, m)
+	case Glance:
+		p.onGlance(from, m)
+	case Glanced:
+		p.collector.sieve.glance.onGlanced(from, m)
 	case Advance:
 		return p.onAdvance(from, m)
 	case Advanced:

@@ -20,8 +20,6 @@ type collector struct {
 	// grace is added to patienceTicks and giveWayTicks, so that both outlast a slow collection.
 	// It is twice the ticks of the last completed collection and of all that have broken off since.
 	grace uint64
-	// shortAnswers counts the last looks of the sieve whose newest state was short: see mostLooks.
-	shortAnswers int
 
 	number  uint64 // Identifies the collection in its messages.
 	poll    *poll
@@ -103,7 +101,6 @@ func (c *collector) call(cells []*cell, asker process.ID) {
 	c.buried = cells
 	if len(cells) > 0 {
 		c.asker = asker
-		c.shortAnswers = 0
 		config := &c.part.standing.Configuration
 		c.enter(calling, config.Members(), Install{*config})
 	}
@@ -116,14 +113,19 @@ func (c *collector) hand() {
 	p := c.part
 	config := &p.standing.Configuration
 	c.buried, _ = c.take()
-	keys := make([]string, len(c.buried))
-	for i, of := range c.buried {
-		keys[i] = of.key
-	}
+	keys := keysOf(c.buried)
 	c.rest()
 	if to := config.Proposers[c.tick%uint64(len(config.Proposers))]; len(keys) > 0 {
 		p.parts.Net.Send(to, Collect{config.Epoch, keys})
 	}
+}
+
+func keysOf(cells []*cell) []string {
+	keys := make([]string, len(cells))
+	for i, of := range cells {
+		keys[i] = of.key
+	}
+	return keys
 }
 
 // onCollect begins a collection of another process's tombstones, if this process can do so now.
@@ -211,7 +213,7 @@ func (c *collector) rest() {
 	}
 	c.poll.end()
 	if c.step == sifting {
-		c.part.looks.endSifting()
+		c.part.looks.endSifting(c.part)
 	}
 	c.sieve = sieve{}
 	c.asker = 0

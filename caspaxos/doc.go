@@ -76,7 +76,7 @@ package caspaxos
 // proposer that has not taken part in (b).
 //
 // A copy with only a promise is collected likewise. A key that has got a value meanwhile is left out: see
-// sieve.go.
+// sieve.go and glance.go.
 //
 // # Membership (§2.3)
 //
@@ -108,8 +108,8 @@ package caspaxos
 //
 // # Messages
 //
-// Most are s-sent. Stale, Younger, Collect, Compare and Sums are sent once, as are the Install and Behind
-// that a process repeats now and then. The last column is what must be durable before.
+// Most are s-sent. Stale, Younger, Collect, Glance, Glanced, Compare and Sums are sent once, as are the
+// Install and Behind that a process repeats now and then. The last column is what must be durable before.
 //
 //	Ask         proposer → copy       prepare, or accept
 //	Answer      copy → proposer       the answer of package register       as that says
@@ -125,6 +125,8 @@ package caspaxos
 //	Catch       driver → learner      asks for a Caught
 //	Caught      learner → driver      it has copied a prepare quorum       its copies, and Joined
 //	Collect     copy → proposer       asks it to collect; if no proposer holds copies
+//	Glance      collector → copy      asks which of many keys need a Look
+//	Glanced     copy → collector      those keys
 //	Advance     collector → proposer  step (b)
 //	Advanced    proposer → collector  done                                 age and floor
 //	Forbid      collector → copy      step (c)

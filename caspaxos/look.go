@@ -25,9 +25,8 @@ type looks struct {
 	of map[uint64]*look // Those in flight, by number.
 	// order has their numbers in ascending order, and some of looks that have ended.
 	order []uint64
-	// waiting are the reads of clients that begin once there is room.
+	// waiting are those that begin once fewer than Limits.Keys are in flight.
 	waiting []*look
-	sifting int // How many of those in flight are for the sieve.
 }
 
 // look is one such read.
@@ -64,12 +63,9 @@ func (p *CASPaxos) Read(key string, done func(Outcome)) Status {
 	return Pending
 }
 
-// hasRoom reports whether a client's read may begin. The sieve has a limit of its own, and takes no room.
-func (l *looks) hasRoom(p *CASPaxos) bool { return len(l.of)-l.sifting < p.parts.Limits.Keys }
-
-// add begins a client's read, or makes it wait.
+// add begins a look, or makes it wait.
 func (l *looks) add(p *CASPaxos, k *look) {
-	if !l.hasRoom(p) {
+	if len(l.of) >= p.parts.Limits.Keys {
 		l.waiting = append(l.waiting, k)
 	} else {
 		l.begin(p, k)
@@ -80,9 +76,6 @@ func (l *looks) add(p *CASPaxos, k *look) {
 func (l *looks) begin(p *CASPaxos, k *look) {
 	number := p.number()
 	l.of[number] = k
-	if k.sifts() {
-		l.sifting++
-	}
 	for len(l.order) > 0 && l.of[l.order[0]] == nil {
 		l.order = l.order[1:]
 	}
@@ -100,19 +93,18 @@ func (l *looks) end(number uint64) {
 		k.cancel()
 		k.cancel = nil
 	}
-	if k.sifts() {
-		l.sifting--
-	}
 	delete(l.of, number)
 }
 
 // endSifting ends the looks of the sieve.
-func (l *looks) endSifting() {
+func (l *looks) endSifting(p *CASPaxos) {
+	l.waiting = slices.DeleteFunc(l.waiting, (*look).sifts)
 	for _, n := range l.order {
 		if k := l.of[n]; k != nil && k.sifts() {
 			l.end(n)
 		}
 	}
+	l.more(p)
 }
 
 func (k *look) sifts() bool { return k.sifted != nil }
@@ -136,6 +128,7 @@ func (l *looks) onSeen(p *CASPaxos, from process.ID, m Seen) {
 	switch {
 	case k.sifts() && k.poll.complete():
 		l.end(m.Number)
+		l.more(p)
 		p.collector.onLooked(k)
 		return
 	case k.sifts(), !config.Prepare.Enough(k.poll.answered):
@@ -167,7 +160,7 @@ func (k *look) sure(c *Configuration) bool {
 
 // more begins looks that wait.
 func (l *looks) more(p *CASPaxos) {
-	for len(l.waiting) > 0 && l.hasRoom(p) {
+	for len(l.waiting) > 0 && len(l.of) < p.parts.Limits.Keys {
 		next := l.waiting[0]
 		l.waiting[0] = nil
 		l.waiting = l.waiting[1:]

@@ -203,6 +203,18 @@ type Fetch struct {
 	Keys          []string
 }
 
+// Glance asks an acceptor which keys of a collection may not be deleted: see glance.go.
+type Glance struct {
+	Number, Epoch uint64
+	Keys          []string
+}
+
+// Glanced answers a Glance with the keys whose copy has a value, or is not durable yet.
+type Glanced struct {
+	Number  uint64
+	Doubted []string
+}
+
 // WireTag is wire.Tagged: earlier builds do not know this message.
 func (Compare) WireTag() uint16 { return 2000 }
 
@@ -214,6 +226,12 @@ func (Differ) WireTag() uint16 { return 2002 }
 
 // WireTag is wire.Tagged.
 func (Fetch) WireTag() uint16 { return 2003 }
+
+// WireTag is wire.Tagged.
+func (Glance) WireTag() uint16 { return 2004 }
+
+// WireTag is wire.Tagged.
+func (Glanced) WireTag() uint16 { return 2005 }
 
 func (Ask) of()       {}
 func (Answer) of()    {}
@@ -239,6 +257,8 @@ func (Compare) of()   {}
 func (Sums) of()      {}
 func (Differ) of()    {}
 func (Fetch) of()     {}
+func (Glance) of()    {}
+func (Glanced) of()   {}
 
 // Messages lists the types of message of this package, for codecs.
 func Messages() []process.Message {
@@ -267,6 +287,8 @@ func Messages() []process.Message {
 		Sums{},
 		Differ{},
 		Fetch{},
+		Glance{},
+		Glanced{},
 	}
 }
 

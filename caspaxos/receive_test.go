@@ -122,6 +122,10 @@ func (o *odd) message() caspaxos.Message {
 		}
 	case 53:
 		return caspaxos.Fetch{Number: o.number(), Epoch: epoch, Keys: []string{o.key(), o.key()}}
+	case 54:
+		return caspaxos.Glance{Number: o.number(), Epoch: epoch, Keys: []string{o.key(), o.key()}}
+	case 55:
+		return caspaxos.Glanced{Number: 1<<40 + o.number(), Doubted: []string{o.key()}}
 	case 48:
 		return caspaxos.Collect{Epoch: epoch, Keys: []string{o.key()}}
 	case 40:

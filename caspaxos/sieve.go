@@ -17,32 +17,22 @@ import "slices"
 // apply to another process's copy: that process may ask because it needs the rewrite (see filler.rewrite).
 type sieve struct {
 	unasked []*cell
+	looking int     // The looks in flight.
+	glance  *glance // nil if the looks suffice.
 	passed  []*cell // Those for step (a).
 }
 
-// sweepTicks is how long a copy waits for a value that others hold, before they are asked again. It is the
-// time between two sweeps with the default limits.
-const sweepTicks = 10
-
 const (
-	// keysPerLook limits a narrow sieve to one look for so many of Limits.Keys.
+	// keysPerLook limits the looks of a sieve to a part of Limits.Keys. They wait for all acceptors, and must
+	// leave room for the reads of clients. Each answer has a whole value, and clients wait behind it.
 	keysPerLook = 16
-	// shortAnswer is the most bytes of a state that keeps the sieve wide. A batch of them has 1 MiB.
-	shortAnswer = 256
+	// sweepTicks is how long a copy waits for a value that others hold, before they are asked again. It is
+	// the time between two sweeps with the default limits.
+	sweepTicks = 10
 )
 
-// narrowLooks is how many looks a narrow sieve has in flight.
-func (c *collector) narrowLooks() int { return max(1, c.part.parts.Limits.Keys/keysPerLook) }
-
-// mostLooks is how many looks may be in flight. Each awaits the farthest acceptor, so only a wide sieve keeps
-// up with a backlog. But an answer has the whole value, and clients wait behind it on the link. So the sieve
-// is narrow after a call and after a key whose newest state is long, until a narrow window has no such key.
-func (c *collector) mostLooks() int {
-	if c.shortAnswers < c.narrowLooks() {
-		return c.narrowLooks()
-	}
-	return c.part.parts.Limits.Keys
-}
+// mostLooks is how many looks a sieve may have in flight.
+func (c *collector) mostLooks() int { return max(1, c.part.parts.Limits.Keys/keysPerLook) }
 
 // sift begins the step sifting.
 func (c *collector) sift() {
@@ -55,24 +45,29 @@ func (c *collector) sift() {
 	} else {
 		c.sieve.passed = slices.Clone(c.buried)
 	}
+	if len(c.sieve.unasked) > c.mostLooks() {
+		// It is sent first, so it is complete when the first look ends.
+		c.sieve.glance = c.part.glanceAt(c.sieve.unasked)
+	}
 	c.siftMore()
 }
 
 // siftMore asks the acceptors about further keys. After the last answer it goes on with step (a).
 func (c *collector) siftMore() {
 	p, s := c.part, &c.sieve
-	for len(s.unasked) > 0 && p.looks.sifting < c.mostLooks() {
+	for len(s.unasked) > 0 && s.looking < c.mostLooks() {
 		of := s.unasked[0]
 		s.unasked = s.unasked[1:]
 		switch {
 		case c.revived(of):
-		case c.needsNoLook(of):
+		case c.needsNoLook(of), s.glance.clears(of.key):
 			s.passed = append(s.passed, of)
 		default:
-			p.looks.begin(p, &look{key: of.key, sifted: of})
+			s.looking++
+			p.looks.add(p, &look{key: of.key, sifted: of})
 		}
 	}
-	if p.looks.sifting > 0 {
+	if s.looking > 0 {
 		return
 	}
 	dead := slices.DeleteFunc(s.passed, c.revived)
@@ -82,10 +77,6 @@ func (c *collector) siftMore() {
 
 // onLooked takes a look that all acceptors have answered.
 func (c *collector) onLooked(k *look) {
-	c.shortAnswers = min(c.shortAnswers+1, c.narrowLooks())
-	if len(k.value) > shortAnswer {
-		c.shortAnswers = 0
-	}
 	hasValue := exists(k.value)
 	switch {
 	case hasValue && c.asker == 0:
@@ -94,6 +85,7 @@ func (c *collector) onLooked(k *look) {
 	default:
 		c.sieve.passed = append(c.sieve.passed, k.sifted)
 	}
+	c.sieve.looking--
 	c.siftMore()
 }
 

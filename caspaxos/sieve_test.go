@@ -16,7 +16,7 @@ import (
 	"paxon/sim"
 )
 
-// sifting is a cluster of three that counts how often the value of the key "k" is stored.
+// sifting is a cluster of three that counts how often the value "long" is stored.
 type sifting struct {
 	*cluster
 	prompt
@@ -51,8 +51,8 @@ func newSiftingWith(t *testing.T, options caspaxos.Options, proposers ...process
 		return caspaxos.Build(seasons.Paxos(), offer, options, caspaxos.Setting{
 			Initial: initial,
 			Rand:    rand.New(rand.NewPCG(1, uint64(self))),
-			Watch: func(key string, state caspaxos.State) {
-				if key == "k" && string(state.Value) == "long" {
+			Watch: func(_ string, state caspaxos.State) {
+				if string(state.Value) == "long" {
 					s.stored[self-1]++
 				}
 			},
@@ -216,34 +216,43 @@ func TestAnOlderValueDoesNotSpareATombstone(t *testing.T) {
 
 const (
 	smallBatch   = 32
+	looksAtATime = smallBatch / 16
+	longAnswer   = 1 << 10
 	farRoundTrip = 200 * time.Millisecond
 )
 
-// newDeletions returns a cluster with a far p3, in which p1 has deleted so many batches of keys.
-func newDeletions(t *testing.T, batches int) *sifting {
+// newFarMember returns a cluster with small batches and a far p3.
+func newFarMember(t *testing.T) *sifting {
 	t.Helper()
 	options := caspaxos.DefaultOptions()
 	options.Limits.Keys = smallBatch
 	options.Limits.Batch = smallBatch
 	s := newSiftingWith(t, options, 1, 2, 3)
 	s.far = farRoundTrip / 2
-	s.changeAll(1, batches, caspaxos.Set{Value: []byte("x")})
-	s.changeAll(1, batches, caspaxos.Delete{})
 	return s
 }
 
-func (s *sifting) changeAll(at process.ID, batches int, change caspaxos.Change) {
-	open := batches * smallBatch
+// newDeletions returns such a cluster, in which p1 has deleted so many batches of keys.
+func newDeletions(t *testing.T, batches int) *sifting {
+	t.Helper()
+	s := newFarMember(t)
+	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Set{Value: []byte("x")})
+	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Delete{})
+	return s
+}
+
+// changeKeys changes the keys from first up to, but without, end.
+func (s *sifting) changeKeys(at process.ID, first, end int, change caspaxos.Change) {
+	open := end - first
 	s.world.Call(at, func() {
-		for key := range open {
+		for key := first; key < end; key++ {
 			s.at(at).Change(strconv.Itoa(key), change, func(caspaxos.Outcome) { open-- })
 		}
 	})
 	s.until(time.Minute, func() bool { return open == 0 })
 }
 
-// newBacklog returns such a cluster at the beginning of its third collection. The first has needed no look,
-// and the second has widened the sieve.
+// newBacklog returns such a cluster at the beginning of its third collection. No cache spares a look by then.
 func newBacklog(t *testing.T) *sifting {
 	t.Helper()
 	s := newDeletions(t, 5)
@@ -259,6 +268,18 @@ func TestABacklogTakesFiveRoundTripsToAFarMemberForEachBatch(t *testing.T) {
 	require.Equal(t, 2*smallBatch, s.at(3).Copies())
 }
 
+// An earlier build never answers a Glance.
+func TestAnAcceptorWithoutGlancesCostsARoundTripForEachGroupOfLooks(t *testing.T) {
+	s := newBacklog(t)
+	s.loses = func(from, _ process.ID, m process.Message) bool {
+		_, glanced := m.(caspaxos.Glanced)
+		return glanced && from == 3
+	}
+	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 3 })
+	require.EqualValues(t, smallBatch/looksAtATime+4, took/farRoundTrip)
+	require.Equal(t, 2*smallBatch, s.at(3).Copies())
+}
+
 func TestAFullSieveLeavesRoomForReads(t *testing.T) {
 	s := newBacklog(t)
 	begun := s.world.Now()
@@ -266,24 +287,82 @@ func TestAFullSieveLeavesRoomForReads(t *testing.T) {
 	require.Zero(t, (s.world.Now()-begun)/s.far, "the read has waited for the looks at p3")
 }
 
-// p1 returns with the tombstones of keys that have got long values. Each answer to a look carries one.
-func TestTheSieveAsksForFewLongValuesAtATime(t *testing.T) {
+// p3 sets the last key of the batch again. The Glance finds only a promise there, which is not durable yet.
+func TestAKeyThatIsSetAgainDuringAGlanceIsStoredOnce(t *testing.T) {
+	s := newBacklog(t)
+	s.fsync[2] = farRoundTrip
+	s.changeKeys(3, 3*smallBatch-1, 3*smallBatch, caspaxos.Set{Value: []byte("long")})
+	s.requireStoredOnce()
+}
+
+// p1 returns with a batch of tombstones. Only the Glance at the others shows that one key has got a value.
+func TestAValueInALargeBatchIsStoredOnce(t *testing.T) {
 	s := newDeletions(t, 1)
 	s.pass(s.far) // The tombstones are durable.
 	s.world.Crash(1)
-	s.changeAll(2, 1, caspaxos.Set{Value: make([]byte, 1<<10)})
-	asked := map[string]bool{}
-	s.loses = func(from, _ process.ID, m process.Message) bool {
-		if look, is := m.(caspaxos.Look); is && from == 1 {
-			asked[look.Key] = true
-		}
+	s.changeKeys(2, smallBatch-1, smallBatch, caspaxos.Set{Value: []byte("long")})
+	s.restart(2)
+	s.loses = func(_, _ process.ID, m process.Message) bool {
 		_, sweeps := m.(caspaxos.Compare)
-		_, asks := m.(caspaxos.Ask)
-		return sweeps || asks
+		return sweeps
 	}
 	s.world.Start(1)
-	s.until(time.Minute, func() bool { return len(asked) > 0 })
-	const windows, narrow = 3, smallBatch / 16
-	s.pass(windows*farRoundTrip - s.far)
-	require.Len(t, asked, windows*narrow)
+	s.pass(aftermath)
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+// mostLongAnswers passes the aftermath without sweeps. It returns the most looks that p3 has answered with a
+// long value within one round trip.
+func (s *sifting) mostLongAnswers() (most int) {
+	answered := map[uint64]bool{}
+	var recent []time.Duration // The times of the answers in the last round trip.
+	s.loses = func(from, _ process.ID, m process.Message) bool {
+		seen, _ := m.(caspaxos.Seen)
+		if from == 3 && len(seen.Value) > longAnswer && !answered[seen.Number] {
+			answered[seen.Number] = true
+			now := s.world.Now()
+			recent = slices.DeleteFunc(recent, func(at time.Duration) bool { return now-at >= farRoundTrip })
+			recent = append(recent, now)
+			most = max(most, len(recent))
+		}
+		_, sweeps := m.(caspaxos.Compare)
+		return sweeps
+	}
+	s.pass(aftermath)
+	return most
+}
+
+// p1 returns with the tombstones of keys that have got values. Some short ones precede the long ones.
+func TestTheSieveAsksForFewLongValuesAtATime(t *testing.T) {
+	for _, short := range []int{0, smallBatch / 4} {
+		s := newDeletions(t, 1)
+		s.pass(s.far) // The tombstones are durable.
+		s.world.Crash(1)
+		s.changeKeys(2, 0, short, caspaxos.Set{Value: []byte("x")})
+		s.changeKeys(2, short, smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
+		s.restart(2)
+		s.world.Start(1)
+		require.Equal(t, looksAtATime, s.mostLongAnswers(), "after %d short values", short)
+	}
+}
+
+// p3 has missed the deletion of long values. So each newest state is short, and each answer of p3 is long.
+func TestTheSieveAsksForFewOutdatedValuesAtATime(t *testing.T) {
+	s := newFarMember(t)
+	s.changeKeys(1, 0, smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
+	s.pass(farRoundTrip)
+	s.world.Crash(3)
+	s.changeKeys(1, 0, smallBatch, caspaxos.Delete{})
+	s.restart(1)
+	s.world.Start(3)
+	require.Equal(t, looksAtATime, s.mostLongAnswers())
+	require.Zero(t, s.at(3).Copies())
+}
+
+// restart makes a process forget its caches, and the messages that it still sends.
+func (s *sifting) restart(p process.ID) {
+	s.pass(farRoundTrip)
+	s.world.Crash(p)
+	s.world.Start(p)
 }
