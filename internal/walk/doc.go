@@ -86,6 +86,7 @@
 //	OW17 Fair      connected rivals answer each command at a shared key in 2 s, also in a far region
 //	OW18 Guarded   no member talks to a voter that has come back with an empty directory, unless it
 //	               cannot know the lost one; an emptied newcomer takes no vote even then
+//	OW23 Collects  once all members run, the copies of deleted keys go, also at a member that was down
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
 // timing may take several plays. The test prints each seed before its walk, so a panic follows its seed.

@@ -10,8 +10,9 @@ import (
 )
 
 // DrawRegisters is Draw for the subject Registers. Every tenth walk is a short one, with long values on thin
-// links. Every third begins in distant regions. Every sixth has bursts on slow disks. Another sixth
-// begins with a new voter that loses its directory. A further sixth has slow fsyncs, unless links are thin.
+// links. Every third begins in distant regions, and half of those go on with a Purge. Every sixth has bursts
+// on slow disks. Another sixth begins with a new voter that loses its directory. A further sixth has slow
+// fsyncs, unless links are thin.
 func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
@@ -35,6 +36,9 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 		d.ahead = emptiedNewcomer(promotion, newcomer, 3)
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
+		if seed%6 == 3 {
+			d.ahead = append(d.ahead, Step{Do: Purge, P: 1, Q: 2, N: purgedKeys})
+		}
 	}
 	next := d.keepingMachinesOnRegisters(seed)
 	if seed%6 == 2 {

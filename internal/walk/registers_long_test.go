@@ -27,6 +27,10 @@ func TestRegistersGiveAFarMemberItsTurn(t *testing.T) {
 		Step{Do: Contend, N: 1}, Step{Do: Contend, P: 3, N: 1})
 }
 
+func TestRegistersCollectDeletionsThatAFarMemberHasMissed(t *testing.T) {
+	onRegisters(t, Setting{Founders: 3}, Step{Do: Distance, P: 3}, Step{Do: Purge, P: 1, Q: 3, N: purgedKeys})
+}
+
 func TestRegistersBackUpLongValuesOnThinLinks(t *testing.T) {
 	onRegisters(t, Setting{Founders: 3, Thin: 10 * bandwidth.Mbit},
 		Step{Do: Flood, P: 2, N: 32}, Step{Do: Backup, P: 1})

@@ -20,12 +20,14 @@ const (
 	Stall    = kinds + iota // The disk of P hangs until Mend.
 	Distance                // P is in a far region, and all others are in near ones.
 	Contend                 // P reads one key, and all others write it. Each client pauses for N ms.
+	Purge                   // P sets and deletes N keys, and restarts. Q misses the deletions.
 )
 
 // The properties that only Registers have.
 const (
-	Fair    Property = "OW17 Fair"
-	Guarded Property = "OW18 Guarded"
+	Fair     Property = "OW17 Fair"
+	Guarded  Property = "OW18 Guarded"
+	Collects Property = "OW23 Collects"
 )
 
 // The delays between the regions of the CASPaxos paper, one way.
@@ -37,6 +39,7 @@ func (s Step) onRegisters() string {
 		Stall:    fmt.Sprintf("the disk of %v hangs", s.P),
 		Distance: fmt.Sprintf("%v is in a far region", s.P),
 		Contend:  fmt.Sprintf("all write one key with pauses of %d ms", s.N),
+		Purge:    fmt.Sprintf("set %d keys at %v, delete them while %v is down, and restart", s.N, s.P, s.Q),
 		Pause:    fmt.Sprintf("pause %v", s.P),
 		Mend:     "mend all links and disks, and end all pauses",
 		Flood:    fmt.Sprintf("store values of %d KiB at %v, which fill a link for %v", s.N, s.P, hoardTime),
@@ -103,6 +106,8 @@ func (k *keeper) can(s Step) bool {
 		return k.calm() && member
 	case Contend:
 		return k.steady() && k.rivals()
+	case Purge:
+		return k.canPurge(s)
 	default:
 		return s.Do == Mend
 	}
@@ -188,6 +193,8 @@ func (k *keeper) do(s Step) {
 		k.place(s.P)
 	case Contend:
 		k.contend(s.P, time.Duration(s.N)*time.Millisecond)
+	case Purge:
+		k.purge(s)
 	case Cycle:
 		k.cycle(s)
 	case Flood:
