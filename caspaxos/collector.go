@@ -113,19 +113,14 @@ func (c *collector) hand() {
 	p := c.part
 	config := &p.standing.Configuration
 	c.buried, _ = c.take()
-	keys := keysOf(c.buried)
+	keys := make([]string, len(c.buried))
+	for i, of := range c.buried {
+		keys[i] = of.key
+	}
 	c.rest()
 	if to := config.Proposers[c.tick%uint64(len(config.Proposers))]; len(keys) > 0 {
 		p.parts.Net.Send(to, Collect{config.Epoch, keys})
 	}
-}
-
-func keysOf(cells []*cell) []string {
-	keys := make([]string, len(cells))
-	for i, of := range cells {
-		keys[i] = of.key
-	}
-	return keys
 }
 
 // onCollect begins a collection of another process's tombstones, if this process can do so now.

@@ -3,24 +3,27 @@ package caspaxos
 import "paxon/process"
 
 // glance spares a sieve the looks at keys that are plainly deleted. A sieve has few looks in flight, because
-// an answer may carry a long value. A large batch would so take many round trips to the farthest acceptor,
-// and tombstones would pile up. A glance asks about the whole batch at once, and its answers carry no value.
+// an answer may carry a long value. Looks at a large batch would take many round trips to the farthest
+// acceptor, and tombstones would pile up. A glance asks about all keys at once, and gets no value.
 //
 // An acceptor doubts a key if its copy has a value, or is not durable yet. If no acceptor doubts a key, a
-// look would find no value at once. So that key passes the sieve, and only the others get a look.
+// look would end without a wait, and find no value. So that key passes the sieve without one.
 //
-// The sieve never waits for a glance. Its messages are sent once, and earlier builds do not know them.
-// While an answer is missing, each key gets a look.
+// The sieve never waits for a glance, whose messages are sent once, and are unknown to earlier builds.
+// While an answer is missing, each key gets a look. So the first keys always do.
 type glance struct {
-	number  uint64
-	silent  []process.ID    // The acceptors that have not answered.
-	doubted map[string]bool // By key.
+	number    uint64
+	silent    []process.ID    // The acceptors that have not answered.
+	undoubted map[string]bool // The keys of the Glance that no answer has named.
 }
 
-// glanceAt asks all acceptors about some cells.
-func (p *CASPaxos) glanceAt(cells []*cell) *glance {
-	g := &glance{number: p.number(), silent: p.acceptors, doubted: map[string]bool{}}
-	m := Glance{g.number, p.standing.Configuration.Epoch, keysOf(cells)}
+// glanceAt asks all acceptors about some keys.
+func (p *CASPaxos) glanceAt(keys []string) *glance {
+	g := &glance{number: p.number(), silent: p.acceptors, undoubted: make(map[string]bool, len(keys))}
+	for _, key := range keys {
+		g.undoubted[key] = true
+	}
+	m := Glance{g.number, p.standing.Configuration.Epoch, keys}
 	for _, q := range p.acceptors {
 		p.parts.Net.Send(q, m)
 	}
@@ -49,11 +52,11 @@ func (g *glance) onGlanced(from process.ID, m Glanced) {
 	}
 	g.silent = without(g.silent, from)
 	for _, key := range m.Doubted {
-		g.doubted[key] = true
+		delete(g.undoubted, key)
 	}
 }
 
 // clears reports whether all acceptors have answered, and none doubts a key. A nil glance clears no key.
 func (g *glance) clears(key string) bool {
-	return g != nil && len(g.silent) == 0 && !g.doubted[key]
+	return g != nil && len(g.silent) == 0 && g.undoubted[key]
 }

@@ -203,7 +203,7 @@ type Fetch struct {
 	Keys          []string
 }
 
-// Glance asks an acceptor which keys of a collection may not be deleted: see glance.go.
+// Glance asks an acceptor which keys of a collection may have a value: see glance.go.
 type Glance struct {
 	Number, Epoch uint64
 	Keys          []string

@@ -45,11 +45,21 @@ func (c *collector) sift() {
 	} else {
 		c.sieve.passed = slices.Clone(c.buried)
 	}
-	if len(c.sieve.unasked) > c.mostLooks() {
-		// It is sent first, so it is complete when the first look ends.
-		c.sieve.glance = c.part.glanceAt(c.sieve.unasked)
-	}
+	c.beginGlance() // On ordered links, its answers then precede the end of the first look.
 	c.siftMore()
+}
+
+// beginGlance begins a glance if the looks would take more than one round trip.
+func (c *collector) beginGlance() {
+	var keys []string
+	for _, of := range c.sieve.unasked {
+		if !c.revived(of) && !c.needsNoLook(of) {
+			keys = append(keys, of.key)
+		}
+	}
+	if len(keys) > c.mostLooks() {
+		c.sieve.glance = c.part.glanceAt(keys)
+	}
 }
 
 // siftMore asks the acceptors about further keys. After the last answer it goes on with step (a).

@@ -268,48 +268,11 @@ func TestABacklogTakesFiveRoundTripsToAFarMemberForEachBatch(t *testing.T) {
 	require.Equal(t, 2*smallBatch, s.at(3).Copies())
 }
 
-// An earlier build never answers a Glance.
-func TestAnAcceptorWithoutGlancesCostsARoundTripForEachGroupOfLooks(t *testing.T) {
-	s := newBacklog(t)
-	s.loses = func(from, _ process.ID, m process.Message) bool {
-		_, glanced := m.(caspaxos.Glanced)
-		return glanced && from == 3
-	}
-	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 3 })
-	require.EqualValues(t, smallBatch/looksAtATime+4, took/farRoundTrip)
-	require.Equal(t, 2*smallBatch, s.at(3).Copies())
-}
-
 func TestAFullSieveLeavesRoomForReads(t *testing.T) {
 	s := newBacklog(t)
 	begun := s.world.Now()
 	s.read(1, "k")
 	require.Zero(t, (s.world.Now()-begun)/s.far, "the read has waited for the looks at p3")
-}
-
-// p3 sets the last key of the batch again. The Glance finds only a promise there, which is not durable yet.
-func TestAKeyThatIsSetAgainDuringAGlanceIsStoredOnce(t *testing.T) {
-	s := newBacklog(t)
-	s.fsync[2] = farRoundTrip
-	s.changeKeys(3, 3*smallBatch-1, 3*smallBatch, caspaxos.Set{Value: []byte("long")})
-	s.requireStoredOnce()
-}
-
-// p1 returns with a batch of tombstones. Only the Glance at the others shows that one key has got a value.
-func TestAValueInALargeBatchIsStoredOnce(t *testing.T) {
-	s := newDeletions(t, 1)
-	s.pass(s.far) // The tombstones are durable.
-	s.world.Crash(1)
-	s.changeKeys(2, smallBatch-1, smallBatch, caspaxos.Set{Value: []byte("long")})
-	s.restart(2)
-	s.loses = func(_, _ process.ID, m process.Message) bool {
-		_, sweeps := m.(caspaxos.Compare)
-		return sweeps
-	}
-	s.world.Start(1)
-	s.pass(aftermath)
-	s.loses = nil
-	s.requireStoredOnce()
 }
 
 // mostLongAnswers passes the aftermath without sweeps. It returns the most looks that p3 has answered with a

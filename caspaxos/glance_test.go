@@ -1,0 +1,84 @@
+package caspaxos_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos"
+	"paxon/process"
+)
+
+// p3 sets the last key of the batch again. The Glance finds only a promise there, which is not durable yet.
+func TestAKeyThatIsSetAgainDuringAGlanceIsStoredOnce(t *testing.T) {
+	s := newBacklog(t)
+	s.fsync[2] = farRoundTrip
+	s.changeKeys(3, 3*smallBatch-1, 3*smallBatch, caspaxos.Set{Value: []byte("long")})
+	s.requireStoredOnce()
+}
+
+// p1 returns with a batch of tombstones. Only the Glance at the others shows that one key has got a value.
+func TestAValueInALargeBatchIsStoredOnce(t *testing.T) {
+	s := newDeletions(t, 1)
+	s.pass(s.far) // The tombstones are durable.
+	s.world.Crash(1)
+	s.changeKeys(2, smallBatch-1, smallBatch, caspaxos.Set{Value: []byte("long")})
+	s.restart(2)
+	s.loses = func(_, _ process.ID, m process.Message) bool {
+		_, sweeps := m.(caspaxos.Compare)
+		return sweeps
+	}
+	s.world.Start(1)
+	s.pass(aftermath)
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+// The answers of p3 are missing, as those of an earlier build. A late one to another Glance clears no key.
+func TestAnUnansweredGlanceCostsARoundTripForEachGroupOfLooks(t *testing.T) {
+	s := newDeletions(t, 5)
+	var earlier []caspaxos.Glanced
+	s.loses = func(from, to process.ID, m process.Message) bool {
+		glanced, is := m.(caspaxos.Glanced)
+		lost := is && from == 3 && to == 1
+		if lost {
+			earlier = append(earlier, glanced)
+		}
+		return lost
+	}
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	require.Len(t, earlier, 1)
+	s.world.Call(1, func() { s.at(1).CASPaxos.Receive(3, earlier[0]) })
+	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 3 })
+	require.EqualValues(t, smallBatch/looksAtATime+4, took/farRoundTrip)
+	require.Equal(t, 2*smallBatch, s.at(3).Copies())
+}
+
+func TestAGlanceOfAnotherEpochGetsNoAnswer(t *testing.T) {
+	s := newFarMember(t)
+	var answered []uint64
+	s.loses = func(_, _ process.ID, m process.Message) bool {
+		if glanced, is := m.(caspaxos.Glanced); is {
+			answered = append(answered, glanced.Number)
+		}
+		return false
+	}
+	epoch := s.at(2).Configuration().Epoch
+	s.world.Call(2, func() {
+		s.at(2).CASPaxos.Receive(1, caspaxos.Glance{Number: 1, Epoch: epoch + 1})
+		s.at(2).CASPaxos.Receive(1, caspaxos.Glance{Number: 2, Epoch: epoch})
+	})
+	s.pass(farRoundTrip)
+	require.Equal(t, []uint64{2}, answered)
+}
+
+func TestFreshDeletionsNeedNoGlance(t *testing.T) {
+	s := newDeletions(t, 1)
+	s.loses = func(_, _ process.ID, m process.Message) bool {
+		_, glances := m.(caspaxos.Glance)
+		require.False(t, glances, "the cache of p1 spares each look")
+		return false
+	}
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 1 })
+}
