@@ -10,9 +10,8 @@ import (
 )
 
 // DrawRegisters is Draw for the subject Registers. Every tenth walk is a short one, with long values on thin
-// links. Every third begins in distant regions, and half of those go on with a Purge. Every sixth has bursts
-// on slow disks. Another sixth begins with a new voter that loses its directory. A further sixth has slow
-// fsyncs, unless links are thin.
+// links. Every third begins in distant regions. Every sixth has bursts on slow disks. Another sixth
+// begins with a new voter that loses its directory. A further sixth has slow fsyncs, unless links are thin.
 func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
@@ -36,9 +35,6 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 		d.ahead = emptiedNewcomer(promotion, newcomer, 3)
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
-		if seed%6 == 3 {
-			d.ahead = append(d.ahead, Step{Do: Purge, P: 1, Q: 2, N: purgedKeys})
-		}
 	}
 	next := d.keepingMachinesOnRegisters(seed)
 	if seed%6 == 2 {
@@ -51,7 +47,7 @@ func registersWeights() []int {
 	return []int{
 		Start: 1, Stop: 2, Kill: 3, PowerCut: 3, Lose: 4, Empty: 2, Pause: 3, Stall: 3, Cut: 2, Partition: 1,
 		Mend: 1, Add: 4, Learn: 1, Replace: 6, Remove: 4, Cancel: 12, Backup: 2, Restore: 3, Cycle: 2,
-		Contend: 2,
+		Contend: 2, Purge: 3,
 	}
 }
 
@@ -100,6 +96,8 @@ func (d *drawer) stepOnRegisters(k *keeper) Step {
 		s = d.slowStep(s.Do, s.P, s.P)
 	case Contend:
 		s.P, s.N = pick(d, 0, s.P), pick(d, 10, 30, 100)
+	case Purge:
+		s.Q, s.N = pick(d, members...), purgedKeys
 	default:
 	}
 	return s

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"paxon/caspaxos"
 )
 
 // purgedKeys is the N of a drawn Purge. Each half exceeds the 256 looks that a collection has in flight.
@@ -22,6 +24,7 @@ func (k *keeper) canPurge(s Step) bool {
 // P restarts, so no cache tells it that the keys are still deleted.
 func (k *keeper) purge(s Step) {
 	p := k.post(s.P)
+	time.Sleep(2 * caspaxos.DefaultLimits().Fill) // Sweeps give the acceptors the copies that they lack.
 	before := k.mostCopies()
 	keys := make([]string, s.N)
 	for i := range keys {
