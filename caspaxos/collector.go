@@ -25,6 +25,7 @@ type collector struct {
 	poll    *poll
 	buried  []*cell    // The cells that the collection began with.
 	asker   process.ID // The process that has handed them over, 0 if they are this one's.
+	follows bool       // The collection has begun at the end of a completed one.
 	sieve   sieve
 	open    int // How many of their tombstones are not at all acceptors yet.
 	found   []Tombstone
@@ -39,7 +40,7 @@ type collectorStep int
 // The steps, with their letters in §3.1.
 const (
 	resting    collectorStep = iota // There is no collection.
-	calling                         // All members are asked to answer. This step waits as long as it takes.
+	calling                         // The members are asked to answer. This step waits as long as it takes.
 	sifting                         // Keys that have got a value are left out: see sieve.
 	spreading                       // (a) The tombstones are written to all acceptors.
 	advancing                       // (b) Proposers drop their caches of the keys, and get older.
@@ -76,8 +77,10 @@ func (c *collector) start() {
 // begin begins a collection if there is something to collect. A process that is no acceptor begins none:
 // what it still holds from earlier counts as no copy, and step (d) would not remove it.
 //
-// AllAnswered says that a collection has just been completed. A backlog then saves the round trip of a call.
-func (c *collector) begin(allAnswered bool) {
+// Follows says that a collection has just been completed, so all acceptors have just answered. A backlog then
+// calls only the mere proposers. Step (b) restarts their operations, which need two round trips. Without
+// the call, a far mere proposer would get only one before the next restart.
+func (c *collector) begin(follows bool) {
 	p := c.part
 	config := &p.standing.Configuration
 	switch {
@@ -87,22 +90,26 @@ func (c *collector) begin(allAnswered bool) {
 		c.hand()
 	case !c.givesWay():
 		cells, backlog := c.take()
-		if backlog && allAnswered {
-			c.buried = cells
-			c.sift()
-		} else {
-			c.call(cells, 0)
+		called := config.Members()
+		if follows && backlog {
+			called = lacking(called, p.acceptors)
 		}
+		c.follows = follows
+		c.call(called, cells, 0)
 	}
 }
 
-// call begins a collection of some cells, if there are any. It asks all members for an answer.
-func (c *collector) call(cells []*cell, asker process.ID) {
+// call begins a collection of some cells, if there are any. It asks some members for an answer.
+func (c *collector) call(members []process.ID, cells []*cell, asker process.ID) {
+	if len(cells) == 0 {
+		return
+	}
 	c.buried = cells
-	if len(cells) > 0 {
-		c.asker = asker
-		config := &c.part.standing.Configuration
-		c.enter(calling, config.Members(), Install{*config})
+	c.asker = asker
+	if len(members) == 0 {
+		c.sift()
+	} else {
+		c.enter(calling, members, Install{c.part.standing.Configuration})
 	}
 }
 
@@ -136,7 +143,8 @@ func (c *collector) onCollect(from process.ID, m Collect) {
 			cells = append(cells, p.table.at(key))
 		}
 	}
-	c.call(cells, from)
+	c.follows = false
+	c.call(p.standing.Configuration.Members(), cells, from)
 }
 
 // hear is called when another process collects. The one with the lowest id goes on alone.

@@ -17,13 +17,15 @@ type glance struct {
 	undoubted map[string]bool // The keys of the Glance that no answer has named.
 }
 
-// glanceAt asks all acceptors about some keys.
-func (p *CASPaxos) glanceAt(keys []string) *glance {
-	g := &glance{number: p.number(), silent: p.acceptors, undoubted: make(map[string]bool, len(keys))}
-	for _, key := range keys {
-		g.undoubted[key] = true
+// glanceAt asks all acceptors about some cells. The caller begins its looks afterwards. On ordered links,
+// the glance is then complete when the first look ends.
+func (p *CASPaxos) glanceAt(cells []*cell) *glance {
+	g := &glance{number: p.number(), silent: p.acceptors, undoubted: make(map[string]bool, len(cells))}
+	m := Glance{Number: g.number, Epoch: p.standing.Configuration.Epoch}
+	for _, of := range cells {
+		g.undoubted[of.key] = true
+		m.Keys = append(m.Keys, of.key)
 	}
-	m := Glance{g.number, p.standing.Configuration.Epoch, keys}
 	for _, q := range p.acceptors {
 		p.parts.Net.Send(q, m)
 	}

@@ -18,12 +18,12 @@ func TestAKeyThatIsSetAgainDuringAGlanceIsStoredOnce(t *testing.T) {
 	s.requireStoredOnce()
 }
 
-// p1 returns with a batch of tombstones. Only the Glance at the others shows that one key has got a value.
+// p1 returns with two batches of tombstones. Only the Glance shows that the last key has got a value.
 func TestAValueInALargeBatchIsStoredOnce(t *testing.T) {
-	s := newDeletions(t, 1)
+	s := newDeletions(t, 2)
 	s.pass(s.far) // The tombstones are durable.
 	s.world.Crash(1)
-	s.changeKeys(2, smallBatch-1, smallBatch, caspaxos.Set{Value: []byte("long")})
+	s.changeKeys(2, 2*smallBatch-1, 2*smallBatch, caspaxos.Set{Value: []byte("long")})
 	s.restart(2)
 	s.loses = func(_, _ process.ID, m process.Message) bool {
 		_, sweeps := m.(caspaxos.Compare)
@@ -56,7 +56,7 @@ func TestAnUnansweredGlanceCostsARoundTripForEachGroupOfLooks(t *testing.T) {
 }
 
 func TestAGlanceOfAnotherEpochGetsNoAnswer(t *testing.T) {
-	s := newFarMember(t)
+	s := newFarMember(t, 1, 2, 3)
 	var answered []uint64
 	s.loses = func(_, _ process.ID, m process.Message) bool {
 		if glanced, is := m.(caspaxos.Glanced); is {
@@ -73,12 +73,19 @@ func TestAGlanceOfAnotherEpochGetsNoAnswer(t *testing.T) {
 	require.Equal(t, []uint64{2}, answered)
 }
 
-func TestFreshDeletionsNeedNoGlance(t *testing.T) {
-	s := newDeletions(t, 1)
+// p1 has no cache after its restart. But other processes may begin to collect the same keys now.
+func TestAFirstCollectionHasNoGlance(t *testing.T) {
+	s := newDeletions(t, 2)
+	s.restart(1)
+	glances := 0
 	s.loses = func(_, _ process.ID, m process.Message) bool {
-		_, glances := m.(caspaxos.Glance)
-		require.False(t, glances, "the cache of p1 spares each look")
+		if _, is := m.(caspaxos.Glance); is {
+			glances++
+		}
 		return false
 	}
-	s.until(time.Minute, func() bool { return s.at(1).Collected() == 1 })
+	s.until(time.Minute, func() bool { return s.at(3).Copies() == smallBatch })
+	require.Zero(t, glances)
+	s.until(time.Minute, func() bool { return s.at(3).Copies() == 0 })
+	require.NotZero(t, glances)
 }

@@ -18,7 +18,7 @@ import "slices"
 type sieve struct {
 	unasked []*cell
 	looking int     // The looks in flight.
-	glance  *glance // nil if the looks suffice.
+	glance  *glance // nil if there is none.
 	passed  []*cell // Those for step (a).
 }
 
@@ -45,21 +45,12 @@ func (c *collector) sift() {
 	} else {
 		c.sieve.passed = slices.Clone(c.buried)
 	}
-	c.beginGlance() // On ordered links, its answers then precede the end of the first look.
+	// A first collection gets no glance, because other processes may have begun to collect the same keys.
+	// Their slow sieves give them the time to give way, before step (a) fills their links too.
+	if c.follows && len(c.sieve.unasked) > c.mostLooks() {
+		c.sieve.glance = c.part.glanceAt(c.sieve.unasked)
+	}
 	c.siftMore()
-}
-
-// beginGlance begins a glance if the looks would take more than one round trip.
-func (c *collector) beginGlance() {
-	var keys []string
-	for _, of := range c.sieve.unasked {
-		if !c.revived(of) && !c.needsNoLook(of) {
-			keys = append(keys, of.key)
-		}
-	}
-	if len(keys) > c.mostLooks() {
-		c.sieve.glance = c.part.glanceAt(keys)
-	}
 }
 
 // siftMore asks the acceptors about further keys. After the last answer it goes on with step (a).

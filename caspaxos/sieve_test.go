@@ -36,14 +36,14 @@ const (
 
 func newSifting(t *testing.T, proposers ...process.ID) *sifting {
 	t.Helper()
-	return newSiftingWith(t, caspaxos.DefaultOptions(), proposers...)
+	return newSiftingWith(t, caspaxos.DefaultOptions(), []process.ID{1, 2, 3}, proposers)
 }
 
-func newSiftingWith(t *testing.T, options caspaxos.Options, proposers ...process.ID) *sifting {
+func newSiftingWith(t *testing.T, options caspaxos.Options, acceptors, proposers []process.ID) *sifting {
 	t.Helper()
 	s := &sifting{}
 	w := sim.NewWorld(3, s)
-	initial := caspaxos.Initial(w.All())
+	initial := caspaxos.Initial(acceptors)
 	initial.Proposers = proposers
 	w.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()
@@ -221,13 +221,13 @@ const (
 	farRoundTrip = 200 * time.Millisecond
 )
 
-// newFarMember returns a cluster with small batches and a far p3.
-func newFarMember(t *testing.T) *sifting {
+// newFarMember returns a cluster with small batches and a far p3. All three processes propose.
+func newFarMember(t *testing.T, acceptors ...process.ID) *sifting {
 	t.Helper()
 	options := caspaxos.DefaultOptions()
 	options.Limits.Keys = smallBatch
 	options.Limits.Batch = smallBatch
-	s := newSiftingWith(t, options, 1, 2, 3)
+	s := newSiftingWith(t, options, acceptors, []process.ID{1, 2, 3})
 	s.far = farRoundTrip / 2
 	return s
 }
@@ -235,7 +235,7 @@ func newFarMember(t *testing.T) *sifting {
 // newDeletions returns such a cluster, in which p1 has deleted so many batches of keys.
 func newDeletions(t *testing.T, batches int) *sifting {
 	t.Helper()
-	s := newFarMember(t)
+	s := newFarMember(t, 1, 2, 3)
 	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Set{Value: []byte("x")})
 	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Delete{})
 	return s
@@ -268,6 +268,17 @@ func TestABacklogTakesFiveRoundTripsToAFarMemberForEachBatch(t *testing.T) {
 	require.Equal(t, 2*smallBatch, s.at(3).Copies())
 }
 
+// Each collection restarts the write, which needs two round trips. Only the call and step (b) await p3.
+func TestABacklogLeavesAFarMereProposerTheTimeForAWrite(t *testing.T) {
+	const batches = 10
+	s := newFarMember(t, 1, 2)
+	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Set{Value: []byte("x")})
+	s.changeKeys(1, 0, batches*smallBatch, caspaxos.Delete{})
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	s.change(3, "k", caspaxos.Set{Value: []byte("x")})
+	require.EqualValues(t, 3, s.at(1).Collected())
+}
+
 func TestAFullSieveLeavesRoomForReads(t *testing.T) {
 	s := newBacklog(t)
 	begun := s.world.Now()
@@ -275,14 +286,14 @@ func TestAFullSieveLeavesRoomForReads(t *testing.T) {
 	require.Zero(t, (s.world.Now()-begun)/s.far, "the read has waited for the looks at p3")
 }
 
-// mostLongAnswers passes the aftermath without sweeps. It returns the most looks that p3 has answered with a
-// long value within one round trip.
+// mostLongAnswers passes the aftermath without sweeps. It returns the most looks of p1 that p3 has answered
+// with a long value within one round trip.
 func (s *sifting) mostLongAnswers() (most int) {
 	answered := map[uint64]bool{}
 	var recent []time.Duration // The times of the answers in the last round trip.
-	s.loses = func(from, _ process.ID, m process.Message) bool {
+	s.loses = func(from, to process.ID, m process.Message) bool {
 		seen, _ := m.(caspaxos.Seen)
-		if from == 3 && len(seen.Value) > longAnswer && !answered[seen.Number] {
+		if from == 3 && to == 1 && len(seen.Value) > longAnswer && !answered[seen.Number] {
 			answered[seen.Number] = true
 			now := s.world.Now()
 			recent = slices.DeleteFunc(recent, func(at time.Duration) bool { return now-at >= farRoundTrip })
@@ -296,14 +307,15 @@ func (s *sifting) mostLongAnswers() (most int) {
 	return most
 }
 
-// p1 returns with the tombstones of keys that have got values. Some short ones precede the long ones.
+// p1 returns with the tombstones of keys that have got values. These are in its second batch, which has
+// a Glance. Some short values precede the long ones.
 func TestTheSieveAsksForFewLongValuesAtATime(t *testing.T) {
 	for _, short := range []int{0, smallBatch / 4} {
-		s := newDeletions(t, 1)
+		s := newDeletions(t, 2)
 		s.pass(s.far) // The tombstones are durable.
 		s.world.Crash(1)
-		s.changeKeys(2, 0, short, caspaxos.Set{Value: []byte("x")})
-		s.changeKeys(2, short, smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
+		s.changeKeys(2, smallBatch, smallBatch+short, caspaxos.Set{Value: []byte("x")})
+		s.changeKeys(2, smallBatch+short, 2*smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
 		s.restart(2)
 		s.world.Start(1)
 		require.Equal(t, looksAtATime, s.mostLongAnswers(), "after %d short values", short)
@@ -312,11 +324,11 @@ func TestTheSieveAsksForFewLongValuesAtATime(t *testing.T) {
 
 // p3 has missed the deletion of long values. So each newest state is short, and each answer of p3 is long.
 func TestTheSieveAsksForFewOutdatedValuesAtATime(t *testing.T) {
-	s := newFarMember(t)
-	s.changeKeys(1, 0, smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
+	s := newFarMember(t, 1, 2, 3)
+	s.changeKeys(1, 0, 2*smallBatch, caspaxos.Set{Value: make([]byte, longAnswer)})
 	s.pass(farRoundTrip)
 	s.world.Crash(3)
-	s.changeKeys(1, 0, smallBatch, caspaxos.Delete{})
+	s.changeKeys(1, 0, 2*smallBatch, caspaxos.Delete{})
 	s.restart(1)
 	s.world.Start(3)
 	require.Equal(t, looksAtATime, s.mostLongAnswers())
