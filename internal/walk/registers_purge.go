@@ -9,31 +9,36 @@ import (
 	"paxon/caspaxos"
 )
 
-// purgedKeys is the N of a drawn Purge. Each half exceeds the 256 looks that a collection has in flight.
-const purgedKeys = 600
+// The keys of a drawn Purge take two collections, each of which takes up to 256 KiB of keys. The second one
+// has more than 256 keys, and so has a caspaxos.Glance.
+const purgedKeys, purgedKeyBytes = 1000, 500
 
 // canPurge reports whether P serves in a calm cluster, and the others are a quorum without Q.
+// On thin links, the burst of keys would delay the writes beyond commandTime.
 func (k *keeper) canPurge(s Step) bool {
 	if s.P == s.Q || !k.owes(k.post(s.P)) || !k.owes(k.post(s.Q)) {
 		return false
 	}
-	return k.calm() && quorate(k.now, without(k.serving(), s.Q))
+	return k.calm() && k.Thin == 0 && quorate(k.now, without(k.serving(), s.Q))
 }
 
-// purge judges OW23. Q misses all deletions, so it returns with the values of the first half of the keys.
+// purge judges OW23. Q misses all deletions, so it returns with the values of every second key.
 // P restarts, so no cache tells it that the keys are still deleted.
 func (k *keeper) purge(s Step) {
 	p := k.post(s.P)
 	time.Sleep(2 * caspaxos.DefaultLimits().Fill) // Sweeps give the acceptors the copies that they lack.
 	before := k.mostCopies()
-	keys := make([]string, s.N)
-	for i := range keys {
-		keys[i] = "purged " + k.newValue()
+	var keys []string
+	var halves [2][]string
+	for i := range s.N {
+		key := fmt.Sprintf("%-*s", purgedKeyBytes, "purged "+k.newValue())
+		keys = append(keys, key)
+		halves[i%2] = append(halves[i%2], key)
 	}
-	k.putAll(p, keys[:s.N/2], "doomed")
+	k.putAll(p, halves[0], "doomed")
 	time.Sleep(glance) // The values reach Q.
 	k.halt(Kill, s.Q)
-	k.putAll(p, keys[s.N/2:], "doomed")
+	k.putAll(p, halves[1], "doomed")
 	k.putAll(p, keys, "")
 	k.halt(Kill, s.P)
 	k.cluster.Start(s.P, s.Q)
