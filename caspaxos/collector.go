@@ -79,7 +79,7 @@ func (c *collector) start() {
 //
 // Follows says that a collection has just been completed, so all acceptors have just answered. A backlog then
 // calls only the mere proposers. Step (b) restarts their operations, which need two round trips. Without
-// the call, a far mere proposer would get only one before the next restart.
+// the call, a far mere proposer would get only one round trip before the next restart.
 func (c *collector) begin(follows bool) {
 	p := c.part
 	config := &p.standing.Configuration

@@ -7,10 +7,10 @@ import "paxon/process"
 // acceptor, and tombstones would pile up. A glance asks about all keys at once, and gets no value.
 //
 // An acceptor doubts a key if its copy has a value, or is not durable yet. If no acceptor doubts a key, a
-// look would end without a wait, and find no value. So that key passes the sieve without one.
+// look would end without a wait, and find no value. So that key passes the sieve without a look.
 //
 // The sieve never waits for a glance, whose messages are sent once, and are unknown to earlier builds.
-// While an answer is missing, each key gets a look. So the first keys always do.
+// While an answer is missing, the glance spares no look. So it never spares the first looks of a sieve.
 type glance struct {
 	number    uint64
 	silent    []process.ID    // The acceptors that have not answered.

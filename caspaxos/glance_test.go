@@ -77,15 +77,30 @@ func TestAGlanceOfAnotherEpochGetsNoAnswer(t *testing.T) {
 func TestAFirstCollectionHasNoGlance(t *testing.T) {
 	s := newDeletions(t, 2)
 	s.restart(1)
-	glances := 0
-	s.loses = func(_, _ process.ID, m process.Message) bool {
-		if _, is := m.(caspaxos.Glance); is {
-			glances++
-		}
-		return false
-	}
 	s.until(time.Minute, func() bool { return s.at(3).Copies() == smallBatch })
-	require.Zero(t, glances)
+	require.Zero(t, s.glances)
 	s.until(time.Minute, func() bool { return s.at(3).Copies() == 0 })
-	require.NotZero(t, glances)
+	require.NotZero(t, s.glances)
+}
+
+func TestFewKeysAfterABacklogGetACallAndNoGlance(t *testing.T) {
+	s := newFarMember(t, 1, 2, 3)
+	s.changeKeys(1, 0, smallBatch+looksAtATime, caspaxos.Set{Value: []byte("x")})
+	s.changeKeys(1, 0, smallBatch+looksAtATime, caspaxos.Delete{})
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 1 })
+	took := s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	require.EqualValues(t, 6, took/farRoundTrip, "the call, the sieve, and the steps (a) to (d)")
+	require.Zero(t, s.glances)
+}
+
+// The process that hands keys over may have asked another proposer before.
+func TestKeysThatAreHandedOverGetNoGlance(t *testing.T) {
+	s := newDeletions(t, 2)
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 2 })
+	s.glances = 0
+	m := caspaxos.Collect{Epoch: s.at(1).Configuration().Epoch, Keys: []string{"a", "b", "c"}}
+	require.Greater(t, len(m.Keys), looksAtATime)
+	s.world.Call(1, func() { s.at(1).CASPaxos.Receive(2, m) })
+	s.until(time.Minute, func() bool { return s.at(1).Collected() == 3 })
+	require.Zero(t, s.glances)
 }

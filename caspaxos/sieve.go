@@ -6,8 +6,9 @@ import "slices"
 // abandoned while its accept waits behind a busy disk. Step (a) would store the value twice more, and so
 // make further accepts wait. Safety does not depend on the sieve.
 //
-// The sieve begins when all members have answered the call or the last collection, which each does after an
-// fsync. So the promises from before that request are answered. A key is left out in these cases:
+// The sieve begins when each member has answered a request: the call, or step (d) of the last collection.
+// A member answers after an fsync. So it has also answered all earlier prepares.
+// A key is left out in these cases:
 //
 //   - This process is changing it.
 //   - The copy that wanted the collection has a value, durable or not.

@@ -20,11 +20,12 @@ import (
 type sifting struct {
 	*cluster
 	prompt
-	fsync  [3]time.Duration // By process, in addition to that of prompt.
-	far    time.Duration    // The delay of each message from or to p3.
-	loses  func(from, to process.ID, m process.Message) bool
-	stored [3]int // By process.
-	calls  int    // The messages that begin a collection.
+	fsync   [3]time.Duration // By process, in addition to that of prompt.
+	far     time.Duration    // The delay of each message from or to p3.
+	loses   func(from, to process.ID, m process.Message) bool
+	stored  [3]int // By process.
+	calls   int    // The messages that begin a collection.
+	glances int
 }
 
 const (
@@ -68,8 +69,11 @@ func newSiftingWith(t *testing.T, options caspaxos.Options, acceptors, proposers
 func (s *sifting) Disk(p process.ID) time.Duration { return s.prompt.Disk(p) + s.fsync[p-1] }
 
 func (s *sifting) Message(from, to process.ID, p retransmit.Packet) []time.Duration {
-	if _, is := p.Body.(caspaxos.Install); is {
+	switch p.Body.(type) {
+	case caspaxos.Install:
 		s.calls++
+	case caspaxos.Glance:
+		s.glances++
 	}
 	if s.loses != nil && s.loses(from, to, p.Body) {
 		return nil
