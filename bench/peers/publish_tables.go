@@ -166,7 +166,8 @@ func headline(r bench.Report) string {
 		}
 	}
 	return strings.Join(rows, "") + fmt.Sprintf(
-		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our fastest driver of etcd/raft.\n"+
+		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our fastest driver of etcd/raft, "+
+			"compared round by round.\n"+
 			"The run is of commit `%.12s`.\n", least, most, r.Conditions.Commit)
 }
 
