@@ -77,7 +77,8 @@ type driver struct {
 	installed    *poll  // Who has the configuration. It goes on in later phases, for those that are slow.
 	copied       *poll  // Which learners have copied everything.
 	scan         scan
-	quiet        int // For how many ticks no other process has been heard to drive.
+	quiet        int  // For how many ticks no other process has been heard to drive.
+	triesDisk    bool // The fsync of takeOver has not ended.
 }
 
 // run is one pass through the phases, from Reading on. It is part of the clients of all operations that the
@@ -118,14 +119,32 @@ func (d *driver) tick() {
 			p.parts.Net.Send(q, Install{d.now})
 		}
 	case d.unfinished() && p.proposes():
-		if d.quiet++; d.quiet > quietTicks {
-			d.begin()
+		d.quiet++
+		if d.abandoned() && !d.triesDisk {
+			d.takeOver()
 		}
 	case !p.proposes():
 		for _, q := range without(p.parts.Net.All(), p.self) {
 			p.parts.Net.Send(q, Behind{p.standing.Configuration.Epoch})
 		}
 	}
+}
+
+// abandoned reports whether this process could go on with a change that no process is heard to drive.
+func (d *driver) abandoned() bool {
+	return d.phase == PhaseIdle && d.unfinished() && d.part.proposes() && d.quiet > quietTicks
+}
+
+// takeOver begins a run after an fsync, if the change is still abandoned then. A process whose disk hangs
+// could stall the change, and the others would hear it drive, and leave the change to it.
+func (d *driver) takeOver() {
+	d.triesDisk = true
+	d.part.store(func() {
+		d.triesDisk = false
+		if d.abandoned() {
+			d.begin()
+		}
+	})
 }
 
 func (d *driver) unfinished() bool {

@@ -10,7 +10,7 @@ import "paxon/process"
 // look would end without a wait, and find no value. So that key passes the sieve without a look.
 //
 // The sieve never waits for a glance, whose messages are sent once, and are unknown to earlier builds.
-// While an answer is missing, the glance spares no look. So it never spares the first looks of a sieve.
+// While an answer is missing, the glance spares no look. So the first looks of a sieve are never spared.
 type glance struct {
 	number    uint64
 	silent    []process.ID    // The acceptors that have not answered.

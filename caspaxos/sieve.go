@@ -7,7 +7,7 @@ import "slices"
 // make further accepts wait. Safety does not depend on the sieve.
 //
 // The sieve begins when each member has answered a request: the call, or step (d) of the last collection.
-// A member answers after an fsync. So it has also answered all earlier prepares.
+// A member answers after an fsync. So the prepares that it took before that request are answered too.
 // A key is left out in these cases:
 //
 //   - This process is changing it.

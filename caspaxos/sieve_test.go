@@ -24,6 +24,7 @@ type sifting struct {
 	far     time.Duration    // The delay of each message from or to p3.
 	loses   func(from, to process.ID, m process.Message) bool
 	stored  [3]int // By process.
+	puts    [3]int // Of any record, by process.
 	calls   int    // The messages that begin a collection.
 	glances int
 }
@@ -66,7 +67,10 @@ func newSiftingWith(t *testing.T, options caspaxos.Options, acceptors, proposers
 	return s
 }
 
-func (s *sifting) Disk(p process.ID) time.Duration { return s.prompt.Disk(p) + s.fsync[p-1] }
+func (s *sifting) Disk(p process.ID) time.Duration {
+	s.puts[p-1]++
+	return s.prompt.Disk(p) + s.fsync[p-1]
+}
 
 func (s *sifting) Message(from, to process.ID, p retransmit.Packet) []time.Duration {
 	switch p.Body.(type) {

@@ -167,7 +167,7 @@ func changes() []Row {
 		{keyed("paxos", 3, 0, "set,delete,collect,set"), 4982422, 18452371, 75, true},
 		{keyed("paxos", 3, 0, "set,members=123").members(2), 7868, 42607, 106, false},
 		{keyed("paxos", 2, 1, "set,members=12;").members(1), 109011, 676492, 90, true},
-		{keyed("paxos", 2, 1, "set,members=12,go-on").members(1), 300662, 1719374, 100, true},
+		{keyed("paxos", 2, 1, "set,members=12,go-on").members(1), 306562, 1725274, 101, true},
 		{keyed("paxos", 2, 0, "set,members=2,look").members(1), 89604, 586291, 88, true},
 		{keyed("paxos", 2, 0, "set,members=12,read;").members(1), 308177, 1869171, 106, true},
 		{keyed("paxos", 2, 0, "members=1;set").oneAccepts(), 138655, 794692, 114, true},

@@ -1,0 +1,30 @@
+package caspaxos_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos"
+	"paxon/process"
+)
+
+// p1 leaves a change unfinished. The only other proposer is p2, whose disk hangs from then on.
+func TestAProcessTakesAChangeOverOnlyWithAWorkingDisk(t *testing.T) {
+	const hang = time.Minute
+	s := newSifting(t, 1, 2)
+	s.world.Call(1, func() {
+		s.at(1).Edit(caspaxos.Edit{Remove: []process.ID{1}}, func(caspaxos.Status) {})
+	})
+	s.until(time.Second, func() bool { return len(s.at(2).Configuration().Target) > 0 })
+	s.world.Crash(1)
+	s.fsync[1] = hang
+	before := s.puts[1]
+	s.pass(hang / 2)
+	require.Equal(t, before+1, s.puts[1], "one record waits for the disk")
+	require.Equal(t, caspaxos.PhaseIdle, s.at(2).MembershipPhase())
+	s.fsync[1] = 0
+	s.until(2*hang, func() bool { return len(s.at(2).Configuration().Target) == 0 })
+	require.Equal(t, []process.ID{2, 3}, s.at(2).Configuration().Acceptors())
+}
