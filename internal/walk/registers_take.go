@@ -99,7 +99,7 @@ func (k *keeper) can(s Step) bool {
 	case Degrade:
 		return k.canDegrade(s)
 	case Backup:
-		return k.settled && k.owes(p)
+		return k.settled && k.owes(p) && k.keepsQuorum(p)
 	case Restore:
 		return k.saved != nil
 	case Cycle, Distance:
@@ -111,6 +111,13 @@ func (k *keeper) can(s Step) bool {
 	default:
 		return s.Do == Mend
 	}
+}
+
+// keepsQuorum reports whether a process also reaches a quorum of the members that an unfinished change leads
+// to. Another process may take that change over at any time.
+func (s *shop) keepsQuorum(p *post) bool {
+	reached, c := s.around(p)
+	return len(c.Target) == 0 || caspaxos.MajorityOf(c.Target).Enough(reached)
 }
 
 // rivals reports whether several processes serve, and all reach each other. Claims pass no cut link.
