@@ -28,3 +28,22 @@ func TestAProcessTakesAChangeOverOnlyWithAWorkingDisk(t *testing.T) {
 	s.until(2*hang, func() bool { return len(s.at(2).Configuration().Target) == 0 })
 	require.Equal(t, []process.ID{2, 3}, s.at(2).Configuration().Acceptors())
 }
+
+// p1 returns and drives again while p2 waits for the fsync of its takeover.
+func TestAProcessTakesNoChangeOverThatHasFoundADriverMeanwhile(t *testing.T) {
+	const hang = time.Minute
+	s := newSifting(t, 1, 2)
+	s.world.Call(1, func() {
+		s.at(1).Edit(caspaxos.Edit{Remove: []process.ID{3}}, func(caspaxos.Status) {})
+	})
+	s.until(time.Second, func() bool { return len(s.at(2).Configuration().Target) > 0 })
+	s.world.Crash(1)
+	s.fsync[1] = hang
+	s.pass(hang / 2)
+	s.fsync[1] = 0
+	s.world.Start(1)
+	s.until(2*hang, func() bool {
+		require.Equal(t, caspaxos.PhaseIdle, s.at(2).MembershipPhase())
+		return len(s.at(2).Configuration().Target) == 0
+	})
+}
