@@ -114,10 +114,11 @@ func (k *keeper) can(s Step) bool {
 }
 
 // keepsQuorum reports whether a process also reaches a quorum of the members that an unfinished change leads
-// to. Another process may take that change over at any time.
+// to. Another process may take that change over at any time, but cannot go on before its newcomer starts.
 func (s *shop) keepsQuorum(p *post) bool {
 	reached, c := s.around(p)
-	return len(c.Target) == 0 || caspaxos.MajorityOf(c.Target).Enough(reached)
+	waits := slices.ContainsFunc(c.Target, func(id process.ID) bool { return !s.post(id).started })
+	return len(c.Target) == 0 || waits || caspaxos.MajorityOf(c.Target).Enough(reached)
 }
 
 // rivals reports whether several processes serve, and all reach each other. Claims pass no cut link.
