@@ -39,15 +39,43 @@ func (f falsifying) Append(batch register.Value) {
 	f.History.Append(bytes.ReplaceAll(batch, []byte("right"), []byte("wrong")))
 }
 
-// withOdd describes a cluster in which one process has a falsifying history.
+// concealing is a falsifying history that gives "right" to a peer that catches up from it. Any peer may do
+// that after a delay, and a copy of "wrong" would change which order has the majority.
+type concealing struct{ falsifying }
+
+func (c concealing) Read(from register.Instance, maxBytes int, done func([]register.Value)) {
+	c.History.Read(from, maxBytes, func(stored []register.Value) {
+		var decided []register.Value
+		for _, batch := range stored {
+			decided = append(decided, bytes.ReplaceAll(batch, []byte("wrong"), []byte("right")))
+		}
+		done(decided)
+	})
+}
+
+// spread falsifies a history, also for the peers that catch up from it.
+func spread(h tob.History) tob.History { return falsifying{h, h.(tob.Beginner)} }
+
+// conceal falsifies a history for its own process alone.
+func conceal(h tob.History) tob.History { return concealing{falsifying{h, h.(tob.Beginner)}} }
+
+// withOdd describes a cluster in which one process, and no other, stores "wrong" in place of "right".
 func withOdd(t *testing.T, variant string, processes int, odd process.ID) nodetest.Config {
+	t.Helper()
+	return withHistory(t, variant, processes, odd, conceal)
+}
+
+// withHistory describes a cluster in which one process has its history wrapped.
+func withHistory(
+	t *testing.T, variant string, processes int, odd process.ID, wrap func(tob.History) tob.History,
+) nodetest.Config {
 	t.Helper()
 	v, err := catalog.ByName(variant)
 	require.NoError(t, err)
 	broadcast := v.Broadcast
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		if h.Net.Self() == odd {
-			parts.History = falsifying{parts.History, parts.History.(tob.Beginner)}
+			parts.History = wrap(parts.History)
 		}
 		return broadcast(h, parts)
 	}
@@ -148,6 +176,35 @@ func TestN7AProcessOfATableStops(t *testing.T) {
 	requireDiverged(t, c, node.DivergedError{Process: 3, Majority: []process.ID{1, 2}, In: only(at)})
 }
 
+// The history of p2 is falsified, and p3 can catch up only from it. The comparison counts members, and cannot
+// tell which order was decided. So the correct p1 stops if p3 copies the wrong message.
+func TestN7AProcessThatCatchesUpCountsForTheOrderThatItCopies(t *testing.T) {
+	t.Parallel()
+	for name, x := range map[string]struct {
+		wrap     func(tob.History) tob.History
+		stops    process.ID
+		majority []process.ID
+	}{
+		"p3 copies the decided message": {conceal, 2, []process.ID{1, 3}},
+		"p3 copies the wrong message":   {spread, 1, []process.ID{2, 3}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := nodetest.New(t, withHistory(t, catalog.Default, 3, 2, x.wrap))
+				c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+				c.Stop(3)
+				at := c.Broadcast(1, []byte("right"))
+				c.AwaitDelivered(at)
+				c.Stop(1) // So p2 is the only source.
+				c.Start(3)
+				c.AwaitDelivered(at)
+				c.Start(1)
+				requireDiverged(t, c, node.DivergedError{Process: x.stops, Majority: x.majority, In: only(at)})
+			})
+		})
+	}
+}
+
 func TestN7ADifferenceShowsUnderLoad(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		config := withOdd(t, catalog.Default, 3, 2)
@@ -157,7 +214,7 @@ func TestN7ADifferenceShowsUnderLoad(t *testing.T) {
 		c := nodetest.New(t, config)
 		c.Delay(1, 2, 13*time.Millisecond)
 		c.Delay(1, 3, 31*time.Millisecond)
-		c.AwaitDelivered(c.Broadcast(1, []byte("first"))) // Right after an election, p3 would pull from p2.
+		c.AwaitDelivered(c.Broadcast(1, []byte("first")))
 		at := c.Broadcast(1, []byte("right"))
 		for i := 0; c.Node(2).Err() == nil; i++ {
 			require.Less(t, i, 200, "p2 still runs")
@@ -180,10 +237,8 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 			Learn: []process.ID{3}, Addresses: map[process.ID]string{3: nodetest.Address(3)},
 		})
 		c.AwaitDelivered(c.Broadcast(1, []byte("first")))
-		c.Cut(2, 3) // Otherwise p3 may pull the next message from p2.
 		at := c.Broadcast(1, []byte("right"))
 		c.AwaitDelivered(at)
-		c.Heal()
 		for range 10 { // Each takes a round of reports.
 			requireOneOrder(t, c, c.Broadcast(1, []byte("later")), 1, 3)
 		}
