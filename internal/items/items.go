@@ -74,8 +74,11 @@ func Patiently(ctx context.Context, bytes int, step func(context.Context) error)
 	defer cancel()
 	err := step(timed)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return fmt.Errorf("no answer from a quorum within %v: check whether enough processes run, or stop "+
-			"this one and take the backup from its directory", most)
+		return fmt.Errorf("no answer from a quorum within %v: "+
+			"check whether enough processes run, and whether this one reaches them; "+
+			"if so, their disks or links may be slow: try again; "+
+			"if they are lost, stop this one and take the backup from its directory, "+
+			"which may lack acknowledged writes", most)
 	}
 	return err
 }

@@ -71,3 +71,27 @@ func TestABackupEndsAtTheFirstFailure(t *testing.T) {
 		require.Equal(t, 1, calls)
 	})
 }
+
+// A backup from a directory may lack acknowledged writes. An operator whose processes all run must get
+// another advice, and that one must work.
+func TestABackupOverSlowLinksAdvisesToTryAgain(t *testing.T) {
+	run(t, func(t *testing.T, s store) {
+		t.Helper()
+		s.stock(t, []int{1, 1})
+		calls := 0
+		see := func(string, kv.Item) error { calls++; return nil }
+		delay := func(by time.Duration) {
+			for _, peer := range []process.ID{2, 3} {
+				s.Delay(1, peer, by)
+				s.Delay(peer, 1, by)
+			}
+		}
+		delay(6 * time.Second) // A round trip outlasts the time-out.
+		err := items.Each(t.Context(), s.at[1], see)
+		require.ErrorContains(t, err, "if so, their disks or links may be slow: try again")
+		require.ErrorContains(t, err, "its directory, which may lack acknowledged writes")
+		delay(0)
+		require.NoError(t, items.Each(t.Context(), s.at[1], see))
+		require.Equal(t, 2, calls)
+	})
+}
