@@ -76,7 +76,7 @@ func Patiently(ctx context.Context, bytes int, step func(context.Context) error)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
 		return fmt.Errorf("no answer from a quorum within %v: "+
 			"check whether enough processes run, and whether this one reaches them; "+
-			"if so, their disks or links may be slow: try again; "+
+			"if so, disks or links may be slow, or this one lags: try again, or ask another process; "+
 			"if they are lost, stop this one and take the backup from its directory, "+
 			"which may lack acknowledged writes", most)
 	}

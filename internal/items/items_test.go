@@ -88,7 +88,7 @@ func TestABackupOverSlowLinksAdvisesToTryAgain(t *testing.T) {
 		}
 		delay(6 * time.Second) // A round trip outlasts the time-out.
 		err := items.Each(t.Context(), s.at[1], see)
-		require.ErrorContains(t, err, "if so, their disks or links may be slow: try again")
+		require.ErrorContains(t, err, "disks or links may be slow, or this one lags: try again")
 		require.ErrorContains(t, err, "its directory, which may lack acknowledged writes")
 		delay(0)
 		require.NoError(t, items.Each(t.Context(), s.at[1], see))
