@@ -199,7 +199,8 @@ func TestN7AProcessThatCatchesUpCountsForTheOrderThatItCopies(t *testing.T) {
 				c.Start(3)
 				c.AwaitDelivered(at)
 				c.Start(1)
-				requireDiverged(t, c, node.DivergedError{Process: x.stops, Majority: x.majority, In: only(at)})
+				want := node.DivergedError{Process: x.stops, Majority: x.majority, In: only(at)}
+				requireDiverged(t, c, want)
 			})
 		})
 	}
