@@ -10,16 +10,25 @@ import (
 	"paxon/process"
 )
 
-// p1 leaves a change unfinished. The only other proposer is p2, whose disk hangs from then on.
-func TestAProcessTakesAChangeOverOnlyWithAWorkingDisk(t *testing.T) {
-	const hang = time.Minute
+// hang is the time of an fsync on a disk that hangs.
+const hang = time.Minute
+
+// abandonRemoval lets p1 crash while it removes a member. The only other proposer is p2, whose disk hangs
+// from then on.
+func abandonRemoval(t *testing.T, removed process.ID) *sifting {
+	t.Helper()
 	s := newSifting(t, 1, 2)
 	s.world.Call(1, func() {
-		s.at(1).Edit(caspaxos.Edit{Remove: []process.ID{1}}, func(caspaxos.Status) {})
+		s.at(1).Edit(caspaxos.Edit{Remove: []process.ID{removed}}, func(caspaxos.Status) {})
 	})
 	s.until(time.Second, func() bool { return len(s.at(2).Configuration().Target) > 0 })
 	s.world.Crash(1)
 	s.fsync[1] = hang
+	return s
+}
+
+func TestAProcessTakesAChangeOverOnlyWithAWorkingDisk(t *testing.T) {
+	s := abandonRemoval(t, 1)
 	before := s.puts[1]
 	s.pass(hang / 2)
 	require.Equal(t, before+1, s.puts[1], "one record waits for the disk")
@@ -31,14 +40,7 @@ func TestAProcessTakesAChangeOverOnlyWithAWorkingDisk(t *testing.T) {
 
 // p1 returns and drives again while p2 waits for the fsync of its takeover.
 func TestAProcessTakesNoChangeOverThatHasFoundADriverMeanwhile(t *testing.T) {
-	const hang = time.Minute
-	s := newSifting(t, 1, 2)
-	s.world.Call(1, func() {
-		s.at(1).Edit(caspaxos.Edit{Remove: []process.ID{3}}, func(caspaxos.Status) {})
-	})
-	s.until(time.Second, func() bool { return len(s.at(2).Configuration().Target) > 0 })
-	s.world.Crash(1)
-	s.fsync[1] = hang
+	s := abandonRemoval(t, 3)
 	s.pass(hang / 2)
 	s.fsync[1] = 0
 	s.world.Start(1)
