@@ -43,6 +43,10 @@
 //	amended   p1 to p3 in format 3: an election has stored new rounds for long values
 //	founded   as store, with the record of the founding at each process
 //
+// Commit f1a11961 has written:
+//
+//	bound   as founded, with the founders in agreed.json
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

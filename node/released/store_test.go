@@ -132,6 +132,19 @@ func TestFounded(t *testing.T) {
 	requireStrings(t, dir, clients...)
 }
 
+// A directory that is bound to its founders refuses others, and serves with its own.
+func TestBound(t *testing.T) {
+	dir := released.Unpack(t, "bound")
+	fewer := peers(t)
+	delete(fewer, 3)
+	_, err := host.Open(host.Config{
+		Cluster: "released", Process: 1, Dir: filepath.Join(dir, "p1"), Peers: fewer,
+		Redis: "127.0.0.1:0", Logger: quiet(),
+	})
+	require.ErrorContains(t, err, "belongs to the cluster of p1, p2, p3, not of p1, p2")
+	requireStrings(t, dir, founders(t, dir, "registers")...)
+}
+
 // restore starts a store of one process on a backup.
 func restore(t *testing.T, path string) *redis.Client {
 	t.Helper()
