@@ -67,6 +67,7 @@ func (m reusing) Apply(c state.Command) []byte   { return append(m.buffer[:0], m
 
 func ExampleCheckMachine() {
 	commands := bytes.Fields([]byte("to be or not to be \xff"))
+	commands = append(commands, bytes.Repeat([]byte("x"), 100_000)) // It exceeds the usual buffers.
 	fmt.Println(machinetest.CheckMachine(func() state.Machine { return words{} }, commands))
 	// Output: <nil>
 }

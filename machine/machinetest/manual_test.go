@@ -39,7 +39,8 @@ func (m *recent) Restore(r io.Reader) error {
 }
 
 func TestRecent(t *testing.T) {
-	commands := bytes.Fields([]byte("\xff one two three"))
+	large := bytes.Repeat([]byte("x"), 100_000)
+	commands := [][]byte{[]byte("\xff"), []byte("one"), {}, large, []byte("two")}
 	empty := func() machine.Machine { return &recent{} }
 	if err := machinetest.CheckMachine(empty, commands); err != nil {
 		t.Fatal(err)
