@@ -31,6 +31,7 @@ func (c hostClock) Now() time.Duration { return c.host.world.now + c.host.clockA
 
 func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
 	w := c.host.world
+	w.watchTimer(c.host.id, d)
 	d = min(max(d, 0), longestTimer)
 	t := c.host.later(d, fire)
 	if a := w.events.agenda; a != nil {

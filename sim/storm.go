@@ -33,6 +33,7 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	r.faults.truncations = 0
 	r.world = NewWorld(c.Processes, r)
 	r.world.Strict = true
+	r.world.standstill.bounded = true
 	r.world.Trace, r.world.Seed = trace, seed
 	r.world.Volatile = !r.plan.stable
 	if cmp.Or(c.Links.of(seed), PlainLinks) != PlainLinks {
@@ -42,7 +43,7 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 }
 
 // Run starts all processes at about the same time, runs events for Config.Duration, and then heals the
-// faults.
+// faults. It panics if an actor keeps the time from passing, as by an endless row of timers of zero.
 func (s *Storm) Run() {
 	r := s.runner
 	r.upsets.scheduleUpsets()

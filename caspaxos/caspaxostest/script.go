@@ -8,6 +8,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/conformance"
 	"paxon/history/keys"
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"
@@ -63,6 +64,7 @@ func (s *stage) used() int {
 
 // steady is the driver of a script, in which everything takes a millisecond.
 type steady struct {
+	strict.Timed
 	disks    map[process.ID]func() time.Duration // How long a Put takes now, where it takes longer.
 	survives int                                 // How many Puts and Forgets in flight a crash leaves.
 }

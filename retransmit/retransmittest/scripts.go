@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"
@@ -106,7 +107,7 @@ func restart(c *cluster) {
 }
 
 // prompt is the driver of scripts: every message takes a millisecond, and so does a disk.
-type prompt struct{}
+type prompt struct{ strict.Timed }
 
 func (prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration {
 	return []time.Duration{time.Millisecond}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -24,10 +25,16 @@ type Stage struct {
 	delays []func(from, to process.ID, m process.Message) time.Duration
 }
 
+// timed is the driver of a Stage.
+type timed struct {
+	sim.Driver
+	strict.Timed
+}
+
 // NewStage starts the processes of a variant that comes from survey.With, and waits for the election.
 func NewStage(v seasons.Variant, processes int, o seasons.Options) *Stage {
 	s := &Stage{}
-	s.Cluster = newCluster(sim.NewWorld(processes, s), v, o)
+	s.Cluster = newCluster(sim.NewWorld(processes, timed{Driver: s}), v, o)
 	s.Volatile = v.Storage == seasons.None
 	if v.Disks {
 		s.Disks = sim.NewDisks(s.World, 3, func(int) time.Duration { return Hop })
