@@ -92,44 +92,45 @@ func (s clockScript) run(config sim.Config, change rig.Change) sim.Result {
 		Clock: func(h seasons.Host) time.Time { return c.clock().Add(off[h.Net.Self()]) },
 	}, 0, nil)
 	return c.play(func() {
-		c.pass(moment)
+		c.cast()
 		s.story(c, off)
 	})
 }
 
 func oneWrongClock(c *cluster, off map[process.ID]time.Duration) {
-	off[3] = -wrongBy
-	if c.write(3, 1); c.clock().Sub(c.replicas[3].Agreed().Now()) > nearBy {
-		c.Fail(Near, "a command of p3 has the time of its clock, which is behind")
+	off[c.third] = -wrongBy
+	if c.write(c.third, 1); c.clock().Sub(c.replicas[c.third].Agreed().Now()) > nearBy {
+		c.Fail(Near, "a command of %v has the time of its clock, which is behind", c.third)
 	}
-	off[3] = wrongBy
-	c.write(3, 1)
+	off[c.third] = wrongBy
+	c.write(c.third, 1)
 	// A process that can go on alone cannot tell its isolation from a crash of all others.
-	c.isolate(3, c.config.Variant.Correct(3) > 1)
-	c.World.Crash(3)
-	c.World.Start(3)
+	c.isolate(c.third, c.config.Variant.Correct(3) > 1)
+	c.World.Crash(c.third)
+	c.World.Start(c.third)
 	c.pass(moment)
-	c.submit(3, nil, c.entry(state.Ticket{}))
+	c.submit(c.third, nil, c.entry(state.Ticket{}))
 	c.pass(10 * moment)
-	c.isolate(3, false)
+	c.isolate(c.third, false)
 }
 
 func rewind(c *cluster, off map[process.ID]time.Duration) {
-	off[1], off[2], off[3] = wrongBy, wrongBy, wrongBy
-	if c.write(1, 1); c.replicas[1].Agreed().Now().Before(c.clock().Add(wrongBy - nearBy)) {
+	off[c.leader], off[c.second], off[c.third] = wrongBy, wrongBy, wrongBy
+	if c.write(c.leader, 1); c.replicas[c.leader].Agreed().Now().Before(c.clock().Add(wrongBy - nearBy)) {
 		c.Fail(Progress, "all clocks have jumped, but the agreed time does not follow")
 	}
 	clear(off)
-	c.World.Crash(3)
+	c.World.Crash(c.third)
 	c.pass(10 * moment)
-	if _, ok := c.replicas[2].Rewind(); ok {
-		c.Fail(rig.Agreed, "p2 sets the time back while p3 is down, which may have an earlier build")
+	if _, ok := c.replicas[c.second].Rewind(); ok {
+		c.Fail(rig.Agreed, "%v sets the time back while %v is down, which may have an earlier build",
+			c.second, c.third)
 	}
-	c.World.Start(3)
+	c.World.Start(c.third)
 	c.pass(10 * moment)
-	e, ok := c.replicas[2].Rewind()
-	if !ok || c.do(2, e).Status != state.Applied {
-		c.Fail(Progress, "all replicas are up, but p2 does not set the time back")
+	e, ok := c.replicas[c.second].Rewind()
+	if !ok || c.do(c.second, e).Status != state.Applied {
+		c.Fail(Progress, "all replicas are up, but %v does not set the time back", c.second)
 	}
-	c.write(1, 1)
+	c.write(c.leader, 1)
 }

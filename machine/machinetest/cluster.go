@@ -26,6 +26,8 @@ type cluster struct {
 	waiting  map[*rig.Replica]int               // Calls without an answer.
 	asked    map[*rig.Replica]register.Instance // The last argument of Truncate.
 	commands int
+	// The roles in a script: the process that leads at its beginning, and the two others.
+	leader, second, third process.ID
 	// unchecked says that a wrong clock has stamped without a second witness.
 	unchecked bool
 

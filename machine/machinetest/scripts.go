@@ -1,6 +1,7 @@
 package machinetest
 
 import (
+	"slices"
 	"time"
 
 	"paxon/machine/machinetest/rig"
@@ -12,27 +13,24 @@ import (
 	"paxon/tob"
 )
 
-// script is a story of three processes, which has no faults but its own. At its beginning p1 leads.
+// script is a story of three processes, which has no faults but its own.
 type script struct {
-	name  string
-	story func(c *cluster)
-	// deviates is rig.Config.Deviates.
-	deviates func(p process.ID, n int) bool
+	name     string
+	story    func(c *cluster)
+	deviates bool // The machine of the second process has another result for the second command.
 	edits    bool // It changes the members.
 }
 
 func scripts() []script {
 	return []script{
-		{"trap A2: a retry meets an image that is behind the broadcast", retryAfterImage, nil, false},
-		{"trap A3: an emptied replica holds the only copy of a decision", emptiedWitness, nil, false},
-		{"trap A7: a command is retried at each process", retryEverywhere, nil, false},
-		{"trap A8: one machine has another result", deviate, func(p process.ID, n int) bool {
-			return p == 2 && n == 2
-		}, false},
-		{"trap A9: an image has forgotten the client of a waiting command", forgottenClient, nil, false},
-		{"a process stays down", stayDown, nil, false},
-		{"a process reads among members that were replaced", readAcrossChange, nil, true},
-		{"a member is away while all others are replaced", amongStrangers, nil, true},
+		{"trap A2: a retry meets an image that is behind the broadcast", retryAfterImage, false, false},
+		{"trap A3: an emptied replica holds the only copy of a decision", emptiedWitness, false, false},
+		{"trap A7: a command is retried at each process", retryEverywhere, false, false},
+		{"trap A8: one machine has another result", deviate, true, false},
+		{"trap A9: an image has forgotten the client of a waiting command", forgottenClient, false, false},
+		{"a process stays down", stayDown, false, false},
+		{"a process reads among members that were replaced", readAcrossChange, false, true},
+		{"a member is away while all others are replaced", amongStrangers, false, true},
 	}
 }
 
@@ -52,15 +50,37 @@ func (s script) run(config sim.Config, change rig.Change) sim.Result {
 	for s.edits && !config.Edited(seed) {
 		seed++
 	}
-	c := newCluster(config, rig.Config{
+	var c *cluster
+	var deviates func(p process.ID, n int) bool
+	if s.deviates {
+		deviates = func(p process.ID, n int) bool { return p == c.second && n == 2 }
+	}
+	c = newCluster(config, rig.Config{
 		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8},
-		Change: change, Deviates: s.deviates,
+		Change: change, Deviates: deviates,
 		Part: replica.Config{ImageBytes: 512, Silence: moment},
 	}, seed, nil)
 	return c.play(func() {
-		c.pass(moment)
+		c.cast()
 		s.story(c)
 	})
+}
+
+// cast waits for the election, and gives each of the three processes its role in a script.
+func (c *cluster) cast() {
+	founders := []process.ID{1, 2, 3}
+	leads := func(p process.ID) bool {
+		leader, elected := c.replicas[1].Part().TOB().Leader.Leader()
+		return elected && leader == p
+	}
+	c.pass(moment)
+	at := 0
+	if c.Await(c.config.Bound, func() bool { return slices.ContainsFunc(founders, leads) }) {
+		at = slices.IndexFunc(founders, leads)
+	}
+	c.leader = founders[at]
+	others := slices.Delete(founders, at, at+1)
+	c.second, c.third = others[0], others[1]
 }
 
 // do submits an entry, and waits for its outcome.
@@ -111,97 +131,98 @@ func (c *cluster) restart(p process.ID) {
 }
 
 func retryAfterImage(c *cluster) {
-	e, usual := c.inSession(2), c.delay
+	e, usual := c.inSession(c.second), c.delay
 	c.delay = func(p process.ID, w rig.Work) time.Duration {
-		if p == 2 && w == rig.Apply {
+		if p == c.second && w == rig.Apply {
 			return time.Hour
 		}
 		return usual(p, w)
 	}
-	c.write(3, c.Limits.CheckpointBatches)
+	c.write(c.third, c.Limits.CheckpointBatches)
 	c.truncateAll()
 	c.delay = usual
-	c.restart(2)
-	c.retry(2, e)
+	c.restart(c.second)
+	c.retry(c.second, e)
 }
 
 func emptiedWitness(c *cluster) {
-	c.write(1, 2)
+	c.write(c.leader, 2)
 	c.truncateAll()
 	before := c.delivered()
-	c.World.Cut(1, 3, true)
-	c.submit(1, nil, c.entry(state.Ticket{}))
+	c.World.Cut(c.leader, c.third, true)
+	c.submit(c.leader, nil, c.entry(state.Ticket{}))
 	c.Await(c.config.Bound, func() bool { return c.delivered() > before })
-	c.isolate(1, true)
+	c.isolate(c.leader, true)
 	c.emptied = func(*rig.Replica) bool { return true }
-	c.restart(2)
-	c.write(3, 1)
+	c.restart(c.second)
+	c.write(c.third, 1)
 }
 
 func retryEverywhere(c *cluster) {
-	e := c.inSession(1)
+	e := c.inSession(c.leader)
 	for _, p := range c.keepers {
 		c.retry(p, e)
 	}
 }
 
 func deviate(c *cluster) {
-	c.submit(1, nil, c.entry(state.Ticket{}), c.entry(state.Ticket{}), c.entry(state.Ticket{}))
-	c.write(1, 2)
-	if r := c.replicas[2]; !c.Await(c.config.Bound, r.Stopped) || !r.Difference().Exact {
-		c.Fail(rig.Detection, "p2 has not stopped with the exact position of its command")
+	c.submit(c.leader, nil, c.entry(state.Ticket{}), c.entry(state.Ticket{}), c.entry(state.Ticket{}))
+	c.write(c.leader, 2)
+	if r := c.replicas[c.second]; !c.Await(c.config.Bound, r.Stopped) || !r.Difference().Exact {
+		c.Fail(rig.Detection, "%v has not stopped with the exact position of its command", c.second)
 	}
 }
 
 func forgottenClient(c *cluster) {
-	c.deafen(3)
-	c.submit(3, nil, c.entry(state.Ticket{}))
+	c.deafen(c.third)
+	c.submit(c.third, nil, c.entry(state.Ticket{}))
 	c.pass(moment / 4)
-	c.isolate(3, true)
-	c.write(1, 2*c.Limits.ClientIdle)
+	c.isolate(c.third, true)
+	c.write(c.leader, 2*c.Limits.ClientIdle)
 	c.truncateAll()
 }
 
 func stayDown(c *cluster) {
-	c.World.Crash(3)
-	c.write(1, 2)
+	c.World.Crash(c.third)
+	c.write(c.leader, 2)
 	c.demand()
 }
 
-// readAcrossChange has p3 read among the old members, while the new ones go on without them. The old ones
-// stay as learners, and bring p3 up to the instance that they lack.
+// readAcrossChange has the third read among the old members, while the new ones go on without them. The old
+// ones stay as learners, and bring the third up to the instance that they lack.
 func readAcrossChange(c *cluster) {
 	old, fresh := []process.ID{1, 2, 3}, []process.ID{4, 5, 6}
 	c.CancelEdits()
-	c.isolate(3, true)
-	c.Edit(1, tob.Edit{Add: fresh, Learn: old})
+	c.isolate(c.third, true)
+	c.Edit(c.leader, tob.Edit{Add: fresh, Learn: old})
 	if c.pass(10 * moment); !c.TakesPart(4) {
 		return // The variant has rejected the edit.
 	}
-	c.isolate(3, false)
+	c.isolate(c.third, false)
 	for _, p := range old {
 		for _, q := range fresh {
 			c.World.Cut(p, q, true)
 			c.World.Cut(q, p, true)
 		}
 	}
-	c.World.Cut(1, 3, true)
-	c.World.Cut(2, 3, true)
+	c.World.Cut(c.leader, c.third, true)
+	c.World.Cut(c.second, c.third, true)
 	c.write(4, 1)
-	c.World.Cut(1, 3, false)
-	c.World.Cut(2, 3, false)
-	c.read(3)
+	c.World.Cut(c.leader, c.third, false)
+	c.World.Cut(c.second, c.third, false)
+	c.read(c.third)
 	c.pass(5 * moment)
 }
 
-// amongStrangers makes newcomers begin with an image. p3 then needs one from processes that it does not know.
+// amongStrangers makes newcomers begin with an image. The third then needs one from processes that it does
+// not know.
 func amongStrangers(c *cluster) {
 	c.CancelEdits()
-	c.write(1, 2)
-	c.isolate(3, true)
-	c.write(1, 2)
+	c.write(c.leader, 2)
+	c.isolate(c.third, true)
+	c.write(c.leader, 2)
 	c.truncateAll()
-	c.Edit(1, tob.Edit{Add: []process.ID{4, 5}, Remove: []process.ID{1, 2}})
+	c.Edit(c.leader, tob.Edit{Add: []process.ID{4, 5}, Remove: []process.ID{c.leader, c.second}})
 	if c.pass(15 * moment); c.TakesPart(4) {
 		c.write(4, 2)
 		c.truncateAll()

@@ -110,6 +110,7 @@ func termScripts() []termScript {
 		{"trap A10: the command of a deposed holder arrives after that of its successor", lateCommand},
 		{"trap A11: candidates lose touch with a holder that is up", steadyHolder},
 		{"trap A12: the processes are upgraded one by one, and one goes back", upgrade},
+		{"a replica restarts on an image with a term and the agreed time", restartInTerm},
 	}
 }
 
@@ -119,14 +120,14 @@ func (s termScript) run(config sim.Config, change rig.Change) sim.Result {
 	versions := map[process.ID]uint32{}
 	c = newCluster(config, rig.Config{
 		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8}, Change: change,
-		Part: replica.Config{ImageBytes: 512, Silence: moment, TermTimeout: 4 * moment},
-		Clock: func(h seasons.Host) time.Time {
+		Part:    replica.Config{ImageBytes: 512, Silence: moment, TermTimeout: 4 * moment},
+		Clock:   func(h seasons.Host) time.Time {
 			return c.clock().Add(-time.Duration(h.Net.Self()) * moment)
 		},
 		Version: func(h seasons.Host) uint32 { return versions[h.Net.Self()] },
 	}, 0, nil)
 	return c.play(func() {
-		c.pass(moment)
+		c.cast()
 		s.story(c, versions)
 	})
 }
@@ -141,27 +142,27 @@ func (c *cluster) win(p process.ID) uint64 {
 }
 
 func lateCommand(c *cluster, _ map[process.ID]uint32) {
-	old := c.win(3)
-	c.do(3, c.inTerm(old))
+	old := c.win(c.third)
+	c.do(c.third, c.inTerm(old))
 	c.pass(moment)
-	c.isolate(3, true)
-	c.submit(3, nil, c.inTerm(old))
-	c.do(2, c.inTerm(c.win(2)))
-	c.isolate(3, false)
+	c.isolate(c.third, true)
+	c.submit(c.third, nil, c.inTerm(old))
+	c.do(c.second, c.inTerm(c.win(c.second)))
+	c.isolate(c.third, false)
 }
 
 func steadyHolder(c *cluster, _ map[process.ID]uint32) {
-	term := c.win(2)
-	c.at(3, (*rig.Replica).Campaign)
-	c.World.Cut(2, 3, true)
+	term := c.win(c.second)
+	c.at(c.third, (*rig.Replica).Campaign)
+	c.World.Cut(c.second, c.third, true)
 	c.pass(8 * moment)
 	// A process that can go on alone cannot tell its isolation from a crash of all others.
-	c.isolate(3, c.config.Variant.Correct(3) > 1)
+	c.isolate(c.third, c.config.Variant.Correct(3) > 1)
 	c.pass(8 * moment)
-	c.isolate(3, false)
+	c.isolate(c.third, false)
 	c.pass(8 * moment)
-	if c.replicas[2].Term() != term {
-		c.Fail(Steady, "p2 has lost term %d, although p1 has always heard it", term)
+	if c.replicas[c.second].Term() != term {
+		c.Fail(Steady, "%v has lost term %d, although %v has always heard it", c.second, term, c.leader)
 	}
 }
 
@@ -172,15 +173,22 @@ func upgrade(c *cluster, versions map[process.ID]uint32) {
 		c.World.Start(p)
 		c.pass(3 * moment)
 	}
-	for _, p := range []process.ID{1, 2, 3} {
+	for _, p := range []process.ID{c.leader, c.second, c.third} {
 		restart(p, 1)
 		c.do(p, c.entry(state.Ticket{}))
 	}
-	if c.replicas[3].Agreed().Version != 1 {
+	if c.replicas[c.third].Agreed().Version != 1 {
 		c.Fail(Progress, "all replicas have version 1, but it is not in force")
 	}
-	if restart(3, 0); c.replicas[3].TooOld() == nil {
-		c.Fail(rig.Agreed, "p3 runs with version 0, but version 1 is in force")
+	if restart(c.third, 0); c.replicas[c.third].TooOld() == nil {
+		c.Fail(rig.Agreed, "%v runs with version 0, but version 1 is in force", c.third)
 	}
-	restart(3, 1)
+	restart(c.third, 1)
+}
+
+func restartInTerm(c *cluster, _ map[process.ID]uint32) {
+	term := c.win(c.second)
+	c.do(c.second, c.inTerm(term))
+	c.truncateAll()
+	c.restart(c.third)
 }

@@ -22,20 +22,27 @@ func Check(v seasons.Variant, a conformance.Assumptions) error {
 			if report.Over() || script.restarts && !v.Recovers {
 				continue
 			}
-			s := NewStage(v, a.Processes, seasons.DefaultOptions())
-			script.play(s)
-			s.Pass(moment)
-			report.Add(failure(s.End(), conformance.Script, script.name))
+			run := func() *sim.Violation { return script.run(v, a.Processes) }
+			report.Add(failure(run, conformance.Script, script.name))
 		}
 	}
 	report.Storm("Hygiene", func(seed uint64, trace *sim.Trace) *conformance.Failure {
-		_, violation := Random(v, a.Processes, seed, trace)
-		return failure(violation, conformance.Seeds, fmt.Sprintf("seed %d", seed))
+		run := func() *sim.Violation {
+			_, violation := Random(v, a.Processes, seed, trace)
+			return violation
+		}
+		return failure(run, conformance.Seeds, fmt.Sprintf("seed %d", seed))
 	})
 	return report.Err()
 }
 
-func failure(v *sim.Violation, layer, replay string) *conformance.Failure {
+// failure is the violation or the panic of a run, nil if there is none.
+func failure(run func() *sim.Violation, layer, replay string) *conformance.Failure {
+	var v *sim.Violation
+	if panicked, _ := sim.Guard(func() { v = run() }); panicked != nil {
+		v = panicked
+		v.Detail += "\n" + v.Stack
+	}
 	if v == nil {
 		return nil
 	}
