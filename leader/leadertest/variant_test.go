@@ -13,12 +13,49 @@ import (
 // bid tells how often its sender has started.
 type bid struct{ Starts process.Incarnation }
 
-// auction elects the last unsuspected process with the lowest bid.
+// auction elects the last process with the lowest bid, among those that are fit and not suspected.
 type auction struct {
 	flaw string
 	host seasons.Host
 	net  retransmit.Net[bid]
+	fit  *fitness
 	bids map[process.ID]process.Incarnation
+}
+
+// fitness knows which processes are able to lead. A leader that hears no process is up, but not fit.
+type fitness struct {
+	self  process.ID
+	own   interface{ Fit() bool } // The Ω of this process.
+	peers map[process.ID]bool     // As of their last heartbeats.
+}
+
+func (f *fitness) of(p process.ID) bool {
+	if p == f.self {
+		return f.own.Fit()
+	}
+	return f.peers[p]
+}
+
+// withFitness connects the fitness of each process to its Ω.
+func withFitness(v seasons.Variant) seasons.Variant {
+	detector := v.Omega
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+	) omega.Part {
+		f := seasons.Meet[fitness](h)
+		f.self, f.peers = net.Self(), map[process.ID]bool{}
+		next := hooks.Beat
+		hooks.Beat = func(from process.ID, beat omega.Heartbeat) {
+			f.peers[from] = beat.Fit
+			if next != nil {
+				next(from, beat)
+			}
+		}
+		part := detector(h, net, c, hooks)
+		f.own = part.(interface{ Fit() bool })
+		return part
+	}
+	return v
 }
 
 func (a *auction) tick() {
@@ -43,7 +80,8 @@ func (*auction) Restarted(process.ID) {}
 func (a *auction) Leader() (best process.ID, elected bool) {
 	for _, p := range a.net.All() {
 		up := a.bids[p] > 0 && (a.flaw == "ignores crashes" || !a.host.Suspects(p))
-		if up && (best == 0 || a.bids[p] <= a.bids[best]) {
+		able := up && (a.flaw == "ignores Fit" || a.fit.of(p))
+		if able && (best == 0 || a.bids[p] <= a.bids[best]) {
 			best = p
 		}
 	}
@@ -51,12 +89,12 @@ func (a *auction) Leader() (best process.ID, elected bool) {
 }
 
 func auctioned(flaw string) seasons.Variant {
-	v := seasons.Paxos()
+	v := withFitness(seasons.Paxos())
 	v.Own = append(v.Own, seasons.OwnPart[bid]{
 		Name: "auction", Messages: []bid{{}},
 		New: func(h seasons.Host, net retransmit.Net[bid]) seasons.Receiver[bid] {
 			a := seasons.Meet[auction](h)
-			*a = auction{flaw, h, net, map[process.ID]process.Incarnation{}}
+			*a = auction{flaw, h, net, seasons.Meet[fitness](h), map[process.ID]process.Incarnation{}}
 			h.Clock.After(0, a.tick)
 			return a
 		},
