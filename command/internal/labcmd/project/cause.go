@@ -36,11 +36,22 @@ type write struct {
 	overtaken string     // What its process has done too early. It is empty if there is nothing.
 	answered  bool       // That was an answer to the asker.
 	crash     int        // The event that has lost it.
+	decided   bool       // It notes a decision, which the process can learn again. Nothing relies on it.
+}
+
+// notesDecision says whether a record has values, and the step that stores it delivers all of them.
+func notesDecision(s lockstep.Step, record []byte) bool {
+	values := requested.FindAllString(string(record), -1)
+	undelivered := func(v string) bool { return !slices.Contains(s.Answer.Deliver, strings.Trim(v, `"`)) }
+	return len(values) > 0 && !slices.ContainsFunc(values, undelivered)
 }
 
 // overtake notes whether a step relies on the write. A leader may propose a value before its own write is
 // durable, so most messages do not count. A fresh write is one of this step.
 func (w *write) overtake(s lockstep.Step, event int, fresh bool) {
+	if w.decided {
+		return
+	}
 	for _, l := range s.Answer.Send {
 		answers := l.To == w.asker && s.Event.From == w.asker && len(s.Answer.Send) == 1
 		if !w.answered && (answers || fresh && s.Event.Kind == lockstep.Timer && !requested.Match(l.Body)) {
@@ -80,7 +91,9 @@ func lostWrite(moments []moment) (lost *write) {
 			}
 			older := len(open[p])
 			for _, record := range s.Answer.Store {
-				open[p] = append(open[p], write{record: lockstep.Text(record), asker: s.Event.From})
+				w := write{record: lockstep.Text(record), asker: s.Event.From}
+				w.decided = notesDecision(s, record)
+				open[p] = append(open[p], w)
 			}
 			for i := range open[p] {
 				open[p][i].overtake(s, n, i >= older)

@@ -19,12 +19,17 @@ type director struct {
 	restarts int // So many episodes in twelve have a restart.
 }
 
-// episodes adds the scenes of a run. An outage restarts all processes at the last delivery.
-func (p *planner) episodes(stage int, outage bool) {
+func (p *planner) director(stage int) director {
 	d := director{planner: p, all: 1<<(p.processes+1) - 2, majority: p.processes/2 + 1, restarts: 8}
 	if d.free = p.oneIn(8); stage == partitioned {
 		d.cuts, d.restarts = true, 3
 	}
+	return d
+}
+
+// episodes adds the scenes of a run. An outage restarts all processes at the last delivery.
+func (p *planner) episodes(stage int, outage bool) {
+	d := p.director(stage)
 	for p.requests = 1; p.requests < 38; { // The driver makes the first one. An episode has at most ten.
 		d.show(p.anyone(), noCue, scene{with: d.all, free: true, clears: true})
 		switch n := p.IntN(12); {

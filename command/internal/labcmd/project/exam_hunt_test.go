@@ -35,7 +35,7 @@ func TestTheKeyHardlyMatters(t *testing.T) {
 			})
 		}
 	}
-	for _, words := range correctStudents() {
+	for _, words := range slices.Concat(correctStudents(), slotStyles()) {
 		t.Run(words, func(t *testing.T) {
 			t.Parallel()
 			assert.Zero(t, slices.Max(stages(words)))

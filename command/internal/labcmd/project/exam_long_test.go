@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"paxon/internal/sweep"
 )
@@ -33,6 +34,31 @@ func TestScenesTellUnsafeFromCorrect(t *testing.T) {
 	}
 	for _, words := range correctStudents() {
 		assert.Zero(t, firstFailure(words, restarting, 1, 2), words)
+	}
+}
+
+func TestTurnsFindTheMistakesOfAPaxosWithoutALeader(t *testing.T) {
+	for _, mistake := range slotMistakes() {
+		assert.Equal(t, restarting, firstFailure("slots tells "+mistake, restarting, 1, 50), mistake)
+	}
+}
+
+// Seed 6 has turns, and seed 7 has the scenes of a program with a leader.
+func TestAPaxosWithoutALeaderPassesWithinTheLimits(t *testing.T) {
+	for _, words := range slotStyles() {
+		found := surveyed(words)
+		require.NotNil(t, found, words)
+		for _, seed := range []uint64{6, 7} {
+			d := played(words, found, partitioned, seed)
+			assert.True(t, d.sound(), words)
+			assert.LessOrEqual(t, d.rig.Ledger.Requests(), 50, words)
+		}
+	}
+}
+
+func TestAProgramWithALeaderGetsNoTurns(t *testing.T) {
+	for _, words := range correctStudents() {
+		assert.Nil(t, surveyed(words), words)
 	}
 }
 

@@ -55,7 +55,7 @@ func TestMoreRunsGetMoreTime(t *testing.T) {
 func TestPlansKeepTheirLimits(t *testing.T) {
 	for stage := calm; stage < Stages; stage++ {
 		for seed := range uint64(200) {
-			_, moves := plan(stage, seed)
+			_, moves := plan(stage, seed, false)
 			requests := 1 // The driver makes one before the first scene.
 			for _, m := range moves {
 				if m.act == request {

@@ -47,6 +47,7 @@ const (
 	slow        // The writes of a process take long.
 	crash       // The process restarts after the while, if the stage has restarts.
 	direct      // The move is a scene.
+	contend     // The move is a turn.
 )
 
 // cue is a moment that a timed move waits for, or that ends a scene.
@@ -79,6 +80,9 @@ type move struct {
 	scene
 }
 
+// reacts says whether the move has no time of its own, and lasts until the program has reacted.
+func (m move) reacts() bool { return m.act == direct || m.act == contend }
+
 // planner draws the plan of a seed.
 type planner struct {
 	*rand.Rand
@@ -88,13 +92,17 @@ type planner struct {
 	moves               []move
 }
 
-const ms = time.Millisecond
+const (
+	ms            = time.Millisecond
+	mostProcesses = 5
+)
 
-// plan is the requests and faults of a seed. Its moves are timed ones, or scenes.
-func plan(stage int, seed uint64) (processes int, moves []move) {
+// plan is the requests and faults of a seed. Its moves are timed ones, or scenes. A program that proposes on
+// demand gets turns in place of most scenes.
+func plan(stage int, seed uint64, onDemand bool) (processes int, moves []move) {
 	p := &planner{Rand: rand.New(rand.NewPCG(seed, uint64(stage))), processes: 3}
 	if seed%4 == 0 {
-		p.processes = 5
+		p.processes = mostProcesses
 	}
 	if stage == crashing && seed%5 == 0 { // A fixed leader may let the others deliver first.
 		p.victim = process.ID(1 + seed/5%uint64(p.processes))
@@ -102,7 +110,11 @@ func plan(stage int, seed uint64) (processes int, moves []move) {
 	late := seed%5 != 4 // A new request hides a leader that does not finish older entries by itself.
 	if stage == partitioned || stage == restarting && seed%3 != 0 {
 		p.processes = 3 + 2*int(seed%5%2)
-		p.episodes(stage, !late)
+		if onDemand && seed%7 != 0 {
+			p.contests(stage, !late)
+		} else {
+			p.episodes(stage, !late)
+		}
 	} else {
 		p.timed(stage)
 	}

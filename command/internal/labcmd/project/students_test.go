@@ -74,6 +74,8 @@ func (c *class) ask(p process.ID, e lockstep.Event) (lockstep.Answer, error) {
 		s.done, s.majority, s.protocol = map[string]bool{}, s.n/2+1, &raft{student: s}
 		if c.on["paxos"] {
 			s.protocol = &paxos{student: s}
+		} else if c.on["slots"] {
+			s.protocol = &slots{student: s}
 		} else if c.on["pre-vote"] {
 			s.protocol = &preVoter{raft: &raft{student: s}}
 		}
@@ -153,7 +155,9 @@ func (s *student) ring(name string) {
 			s.beat()
 		}
 		s.forward(s.mine)
-	} else if s.wait(); s.role != leading {
+	} else if s.wait(); s.on["slots"] {
+		s.campaign()
+	} else if s.role != leading {
 		s.campaign()
 		s.role, s.leader = campaigning, 0
 	}
