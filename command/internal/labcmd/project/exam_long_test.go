@@ -78,6 +78,13 @@ func TestAFixedLeaderCannotHide(t *testing.T) {
 	assert.Contains(t, said, "“Delivery”")
 }
 
+func TestAForgottenPromiseFailsWithoutALeader(t *testing.T) {
+	e := examOf(t, "forgetful.py", testdata(t, "forgetful.py"))
+	e.Stage, e.Runs, e.Workers, e.Grade = restarting, 5, 1, true
+	_, said := judged(t, e)
+	assert.Contains(t, said, "“Agreement”")
+}
+
 func TestRealProcessesAreJudged(t *testing.T) {
 	const read = "        for r in records:\n"
 	for wrong, want := range map[string]string{
