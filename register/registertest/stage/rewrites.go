@@ -45,8 +45,8 @@ func (s *Stage) attemptAmong(some []process.ID, p process.ID) {
 	s.loseAll()
 }
 
-// rewrite lets p read from some processes, and give up when its write has reached its own copy alone.
-func (s *Stage) rewrite(some []process.ID, p process.ID) {
+// readAmong lets p read from some processes, and returns when p has sent its write.
+func (s *Stage) readAmong(some []process.ID, p process.ID) {
 	s.Isolate(some...)
 	a := s.Attempt(p, 1, s.highestRound(p))
 	s.Run(func() bool {
@@ -55,6 +55,11 @@ func (s *Stage) rewrite(some []process.ID, p process.ID) {
 			return is && w.Round == a.Round
 		})
 	})
+}
+
+// rewrite lets p read from some processes, and give up when its write has reached its own copy alone.
+func (s *Stage) rewrite(some []process.ID, p process.ID) {
+	s.readAmong(some, p)
 	s.Isolate(p)
 	s.Run(nil)
 	s.cancel(p, 1)
