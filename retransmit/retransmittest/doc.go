@@ -37,5 +37,7 @@
 // The search tells states apart by the fields of the links. It does not see variables that a function
 // has captured, and may miss states that differ only in them.
 //
+// Some scripts s-send several messages with one content. Each of them must be received.
+//
 // The suite rejects no message that a process has sent to itself: links of your own need not repeat it.
 package retransmittest

@@ -55,3 +55,25 @@ func TestDeterministic(t *testing.T) {
 	}, conformance.CrashRecovery())
 	require.Equal(t, []string{retransmittest.Deterministic}, conformance.Properties(err))
 }
+
+// byContent drops a message if its sender has sent the same content before.
+type byContent struct{ retransmittest.Links }
+
+func (l byContent) Deliver(receive func(process.ID, process.Message) bool, restarted func(process.ID)) {
+	seen := map[[2]any]bool{}
+	l.Links.Deliver(func(from process.ID, m process.Message) bool {
+		key := [2]any{from, m}
+		seen[key] = seen[key] || receive(from, m)
+		return seen[key]
+	}, restarted)
+}
+
+func TestEqualMessagesMustAllArrive(t *testing.T) {
+	err := retransmittest.Check(func(
+		net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
+	) retransmittest.Links {
+		return byContent{broken.Sound(net, clock, incarnation)}
+	}, conformance.Assumptions{Layers: []string{conformance.Script}})
+	require.Equal(t, []string{retransmittest.Delivery}, conformance.Properties(err))
+	require.ErrorContains(t, err, "the same content")
+}

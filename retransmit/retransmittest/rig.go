@@ -2,6 +2,7 @@ package retransmittest
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,6 +15,9 @@ import (
 //
 // The call "send" s-sends the next message: m1, m2 and so on. The call "cancel" takes the oldest one that
 // waits. After the call "reject", a process rejects the next message that it gets.
+//
+// The call "repeat" s-sends a new message with the content of the last one to that process. Calls does not
+// list it, so a sim.Adversary never draws it.
 //
 // In the trace, packets are DATA(m1 #1) and ack(#1), with their numbers. An accepted message is an event
 // "deliver". A rejected one is an event "hand", such as "p2 rejects m1".
@@ -41,12 +45,23 @@ func (r rig) Prepare(i sim.Intervention) (func(), error) {
 		return func() { r.cancel(i.Process, 0) }, nil
 	case i.Message == "reject":
 		return func() { r.at(i.Process).links.(*shown).rejects = true }, nil
+	case i.Message == "repeat":
+		return r.prepareRepeat(i.Process, i.To)
 	case i.Message != "send":
-		return nil, fmt.Errorf("the call %.20q: expected send, cancel or reject", i.Message)
+		return nil, fmt.Errorf("the call %.20q: expected send, repeat, cancel or reject", i.Message)
 	case i.To == 0 || i.To == i.Process:
 		return nil, fmt.Errorf("a message from %v to %v: expected another process", i.Process, i.To)
 	}
 	return func() { r.ssend(i.Process, i.To) }, nil
+}
+
+func (r rig) prepareRepeat(from, to process.ID) (func(), error) {
+	for _, m := range slices.Backward(r.order) {
+		if m.from == from && m.to == to {
+			return func() { r.ssendAs(m.name, from, to) }, nil
+		}
+	}
+	return nil, fmt.Errorf("%v has no message to %v that it could repeat: send one first", from, to)
 }
 
 func (rig) Properties() (always, eventually []string) {
@@ -61,7 +76,7 @@ func (r rig) Violations() []sim.Violation {
 }
 
 func (r rig) Owed() []sim.Violation {
-	trial := rig{&cluster{world: r.world}} // Its failure does not count.
+	trial := rig{&cluster{world: r.world, messages: r.messages}} // Its failure does not count.
 	for _, m := range r.order {
 		trial.demand(m)
 	}

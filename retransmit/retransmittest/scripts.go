@@ -32,7 +32,7 @@ func scripts(a conformance.Assumptions) []script {
 	if a.Crashes != 0 && a.Recovers {
 		all = append(all, script{"a process crashes and recovers", restart})
 	}
-	return all
+	return append(all, repeats(a)...)
 }
 
 func (s script) run(f Factory, a conformance.Assumptions) *conformance.Failure {
@@ -64,12 +64,11 @@ func everyone(c *cluster) {
 
 // reject rejects all messages for a second. The messages of p1 must still wait then.
 func reject(c *cluster) {
-	end := c.world.Now() + time.Second
-	c.rejects = func() bool { return c.world.Now() < end }
+	c.rejectFor(time.Second)
 	for range Window / 2 {
 		c.ssend(1, 2)
 	}
-	c.world.Until(end)
+	c.world.Until(c.world.Now() + time.Second)
 	for _, m := range c.order {
 		if !m.sender.links.Waits(m.ticket) {
 			c.fail(Delivery, "%s does not wait any more, although %v has rejected it", m.name, m.to)
