@@ -19,6 +19,9 @@ const (
 	ackRead  = "c.disk.Store(c.Copy, func() { c.net.AckRead(from, k, written, value) })"
 	onWrite  = "k.Less(c.highest()) {\n\t\tc.net.NackWrite"
 	onRead   = "k.Less(c.highest()) {\n\t\tc.net.NackRead"
+
+	deleteEqual = "m := l.waiting[n]; " +
+		"for o := range l.waiting { if l.waiting[o] == m { delete(l.waiting, o) } }"
 )
 
 // staged has the points of wrong answers to lab 2. Each mistake costs its stage, and the whole suite.
@@ -77,6 +80,11 @@ var wrong = []answer{
 	{
 		1, "logs", with("c.Read = k", `kit.Log("READ %v from %v", k, from)`),
 		`(?s)promised ballot.*Your log:.*event \d+, p2: READ \d from p[13]`, "sends ack",
+	},
+	{
+		1, "lower WRITE of its value acknowledged",
+		with(onWrite, "string(v) != string(c.Value) && "+onWrite),
+		"acknowledges Accept .: X, although", "sends ackWRITE",
 	},
 	{
 		1, "value not taken", with("c.Written, c.Value = k, v", "c.Written = k"),
@@ -144,6 +152,15 @@ var wrong = []answer{
 		"decides",
 	},
 	{3, "no return", with("(higher)\n\t\t\treturn", "(higher)"), "after its propose has ended", "aborts"},
+	{
+		3, "no write of its own value",
+		with("value = found", "if value = found; string(found) == string(v) { out.Decide(v); return }"),
+		"decides X without a write", "decides X",
+	},
+	{
+		3, "abort ignored for its own value", with("!written", "!written && string(found) != string(v)"),
+		"decides X, although its write has aborted", "decides X",
+	},
 
 	{
 		4, "one retry", with("{ l.attempt(n) }", "{ if l.Waits(n) { l.wire.Data(n, l.waiting[n]) } }"),
@@ -165,6 +182,26 @@ var wrong = []answer{
 	{
 		4, "wrong number acknowledged", with("Ack(n)", "Ack(n + 1)"),
 		`answers DATA\(m1 #1\) with ack\(#2\)`, "sends ack",
+	},
+	{
+		4, "duplicates by content",
+		with("taken   map[uint64]", "taken map[any]", "= map[uint64]bool", "= map[any]bool",
+			"taken[n] ||", "taken[m] ||", "taken[n] =", "taken[m] ="),
+		"with the content m1, and p2 never delivers one", `p2 receives DATA.*#2`,
+	},
+	{
+		4, "one number for each content",
+		with("taken   map[uint64]bool", "taken map[any]uint64", "= map[uint64]bool", "= map[any]uint64",
+			"taken[n] ||", "taken[m] == n ||", "taken[n] = true", "taken[m] = n"),
+		"with the content m1, and p2 delivers one of them twice", "p2 delivers m1",
+	},
+	{
+		4, "acknowledged by content", with("\tdelete(l.waiting, n)", deleteEqual),
+		"with the content m1, and p2 never delivers one", "p2 receives DATA",
+	},
+	{
+		4, "cancelled by content", with("{ delete(l.waiting, n) }", "{ "+deleteEqual+" }"),
+		"with the content m1, and p2 never delivers one", "sends DATA",
 	},
 	{4, "ack ignored", with("\tdelete(l.waiting, n)", ""), "but keeps the message", "receives ack"},
 	{

@@ -105,12 +105,13 @@ func (t *twin) compare(a asked, got exchange) *difference {
 	event, sound := t.session.Events(), exchangeOf(a.sound)
 	both := fmt.Sprintf("%v answers %s, and a sound copy %s.", t.self, label(got.message), label(a.sound))
 	gotRead, _ := got.message.(register.AckRead)
+	overtaken := got.round.Less(t.copy.Read.Max(t.copy.Written)) // Perhaps only during the fsync.
 	switch {
-	case got.refusal && sound.refusal && !got.round.Less(got.higher):
+	case got.refusal && overtaken && !got.round.Less(got.higher):
 		return differs(event, "The refusal names no higher round. "+both,
 			"Which round must the proposer exceed in its next attempt?", "A copy knows two rounds.",
 			"The refusal must name the round that has caused it.")
-	case got.refusal && sound.refusal:
+	case got.refusal && overtaken:
 		return nil
 	case gotRead.Written == got.round && t.copy.Written == got.round:
 		return nil // A late answer may tell of the write of its own round.

@@ -61,6 +61,8 @@ func (f fate) acks(kind string, since int) []line {
 func (f fate) differ(sound fate) *difference {
 	p, q := f.call.Process, f.call.To
 	switch {
+	case f.isRepeated():
+		return f.confused()
 	case f.broke(retransmittest.Duplication):
 		return differs(f.run.Events(),
 			fmt.Sprintf("%v delivers %s a second time. A sound part drops the duplicate.",
@@ -88,6 +90,52 @@ func (f fate) differ(sound fate) *difference {
 		return f.unacknowledged()
 	}
 	return nil
+}
+
+// isRepeated says whether a call "repeat" has sent the content of the message again.
+func (f fate) isRepeated() bool {
+	sends, isLast := 0, false
+	for _, i := range f.run.Done() {
+		onLink := i.Process == f.call.Process && i.To == f.call.To
+		if i.Message == "send" {
+			sends++
+		}
+		switch {
+		case onLink && i.Message == "send":
+			isLast = f.name == fmt.Sprint("m", sends)
+		case onLink && i.Message == "repeat" && isLast:
+			return true
+		}
+	}
+	return false
+}
+
+// confused explains the failure of a message that has the content of another.
+func (f fate) confused() *difference {
+	var mistake string
+	switch {
+	case f.broke(retransmittest.Delivery):
+		mistake = fmt.Sprintf("%v never delivers one of them", f.call.To)
+	case f.broke(retransmittest.Duplication):
+		mistake = fmt.Sprintf("%v delivers one of them twice", f.call.To)
+	case f.broke(retransmittest.Bounded), f.broke(retransmittest.Cancel):
+		mistake = "keeps one of them too long"
+	default:
+		return nil
+	}
+	event := f.run.Events()
+	switch {
+	case len(f.arrived) > 0: // The first arrival that was not delivered, or else the last one.
+		event = f.arrived[min(len(f.delivered), len(f.arrived)-1)].number
+	case len(f.sent) > 0:
+		event = f.sent[len(f.sent)-1].number
+	}
+	return differs(event,
+		fmt.Sprintf("%v sends several messages with the content %s, and %s. A sound part tells them apart.",
+			f.call.Process, f.name, mistake),
+		"What tells a duplicate from a new message with the same content?",
+		"Each call of SSend is a message of its own.",
+		"Only the number names a message, and only within one incarnation of its sender.")
 }
 
 func (f fate) unacknowledged() *difference {

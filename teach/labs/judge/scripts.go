@@ -68,6 +68,9 @@ func copyScripts() []string {
 		"p1 writes X; finish; cut p1 |; p2 writes Y; finish; mend; p1 reads; heal",
 		"p1 reads in round 2; finish; p2 reads in round 1; heal",
 		"p1 reads in round 2; finish; p2 writes X in round 1; heal",
+		"p1 writes X in round 2; finish; p2 writes X in round 1; heal",
+		"p1 writes X in round 1; finish; p2 reads in round 3; finish; p1 writes X in round 2; heal",
+		"p1 writes X in round 1; finish; p1 writes X in round 3; finish; p2 writes Y in round 2; heal",
 	)
 }
 
@@ -78,10 +81,18 @@ func recoveryScripts() []string {
 		apart+"p1 writes X; finish; p1 reads; finish"+restart+"; p3 reads; heal",
 		apart+"p1 reads; until p2 stores; p2 crashes keeping 1; p2 recovers; finish; heal",
 		apart+"p1 writes X; until p2 stores; p2 crashes keeping 1; p2 recovers; finish; heal",
+		apart+"p1 writes X in round 1; finish; p1 writes X in round 3; until p2 sends ackWRITE"+restart+
+			"; finish; p3 writes Y in round 2; finish; heal",
+		apart+"p1 reads; p3 writes X; until p2 sends ackWRITE"+restart+"; finish; p1 reads; finish; heal",
+		apart+"p1 writes X; finish"+restart+"; finish"+restart+"; p3 reads; finish; heal",
 	)
 }
 
 func proposeScripts() []string {
+	const (
+		leavesX = "p1 proposes X; until p1 sends WRITE; lose all WRITE; " // Only p1 holds X then.
+		rival   = "cut p1 |; p3 proposes Y; finish; heal"
+	)
 	return []string{
 		"p1 proposes X; finish; p2 proposes Y; finish; heal",
 		"p1 proposes X in round 2; finish; p2 proposes Y in round 1; finish; heal",
@@ -90,11 +101,14 @@ func proposeScripts() []string {
 		"p1 proposes X; p2 proposes Y; finish; heal",
 		apart + "p1 proposes X; until p2 sends ackREAD; p3 proposes Y; finish; heal",
 		"p1 proposes X; until p1 sends WRITE; cut p1 |; p2 proposes Y; finish; heal",
+		"p1 proposes X; finish; p1 proposes X; finish; heal",
+		leavesX + "p1 proposes X; until p1 decides; " + rival,
+		leavesX + leavesX + rival,
 	}
 }
 
 func linkScripts() []string {
-	const send = "p1 sends to p2; "
+	const send, repeat = "p1 sends to p2; ", "p1 repeats to p2; "
 	return []string{
 		send + "heal",
 		send + "lose from p1; heal",
@@ -107,6 +121,12 @@ func linkScripts() []string {
 		send + "until p1 receives; until p1 sends",
 		send + "until p1 receives; p1 crashes; p1 recovers; " + send + "heal",
 		send + "p2 crashes; until lost; p2 recovers; p2 sends to p1; heal",
+		send + repeat + "heal",
+		send + "until p1 receives; " + repeat + "heal",
+		send + "lose from p1; " + repeat + "heal",
+		send + repeat + "lose all from p1; p1 cancels; heal",
+		send + repeat + "until p2 sends; lose from p2; heal",
+		send + "until p1 receives; p1 crashes; p1 recovers; " + repeat + "heal",
 	}
 }
 

@@ -51,7 +51,11 @@ func (e *Exam) search(f *conformance.Failure) *evidence {
 		if slices.ContainsFunc(found, (*evidence).complete) {
 			break
 		}
-		if s, ok := (sim.Hunt{Subject: e.yours, From: begin, Runs: huntRuns}).Find(); ok {
+		hunted := e.yours
+		if e.huntedRig != nil {
+			hunted.Rig = e.huntedRig
+		}
+		if s, ok := (sim.Hunt{Subject: hunted, From: begin, Runs: huntRuns}).Find(); ok {
 			keep(s)
 		}
 	}
@@ -59,7 +63,7 @@ func (e *Exam) search(f *conformance.Failure) *evidence {
 		return nil
 	}
 	return slices.MinFunc(found, func(a, b *evidence) int {
-		return cmp.Or(a.rank()-b.rank(), len(a.yours.Done())-len(b.yours.Done()))
+		return cmp.Or(a.rank()-b.rank(), a.repeats()-b.repeats(), len(a.yours.Done())-len(b.yours.Done()))
 	})
 }
 
@@ -100,4 +104,15 @@ func (v *evidence) fall() sim.Property { return v.yours.Fallen()[len(v.yours.Fal
 // rank is low for evidence that tells much.
 func (v *evidence) rank() int {
 	return slices.Index([]bool{v.complete(), v.difference != nil, true}, true)
+}
+
+// repeats counts the messages of lab 4 that equal an earlier one. Their verdict blames the contents, which
+// misleads if a run without them fails too.
+func (v *evidence) repeats() (n int) {
+	for _, i := range v.yours.Done() {
+		if i.Message == "repeat" {
+			n++
+		}
+	}
+	return n
 }
