@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/conformance"
 	"paxon/explore"
 	"paxon/node"
 	"paxon/node/nodetest"
@@ -22,7 +23,12 @@ func TestConformance(t *testing.T) {
 	for _, name := range forms() {
 		t.Run(name, func(t *testing.T) {
 			v := compose(t, name)
-			tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
+			a := tobtest.Assumed(v, 3)
+			a.Layers = []string{ // Paxon's hunt does tobtest.Long. In a copy of this test, leave Layers empty.
+				conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
+				conformance.Hygiene,
+			}
+			tobtest.Run(t, func() seasons.Variant { return v }, a)
 		})
 	}
 }

@@ -5,6 +5,7 @@ package quepaxa
 import (
 	"testing"
 
+	"paxon/conformance"
 	"paxon/consensus/consensustest"
 	"paxon/register/registertest"
 	"paxon/seasons"
@@ -20,6 +21,11 @@ func TestConformance(t *testing.T) {
 		consensustest.Run(t, consensustest.Of(v), a)
 	})
 	t.Run("broadcast", func(t *testing.T) {
-		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
+		a := tobtest.Assumed(v, 3)
+		a.Layers = []string{ // Paxon's hunt does tobtest.Long. In a copy of this test, leave Layers empty.
+			conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
+			conformance.Hygiene,
+		}
+		tobtest.Run(t, func() seasons.Variant { return v }, a)
 	})
 }

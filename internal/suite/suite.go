@@ -14,6 +14,14 @@ import (
 // Deterministic is the property that the same choices give the same events.
 const Deterministic = "Hygiene: deterministic"
 
+// ShortLayers are the layers of tobtest without its long run, for tests that leave that to the hunt.
+func ShortLayers() []string {
+	return []string{
+		conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
+		conformance.Hygiene,
+	}
+}
+
 // Search visits the states of a model, and returns the failure that it finds. The report counts all states
 // but one, so that the caller's Add completes the count. Parts that draw from Host.Rand get fixed numbers.
 func Search(

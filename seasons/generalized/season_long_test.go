@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/suite"
 	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/internal/seasontest"
@@ -22,6 +23,7 @@ func TestConformance(t *testing.T) {
 			v := seasontest.Variant(t, name)
 			a := tobtest.Assumed(v, 3)
 			a.Seeds, a.Schedules = sweep.Size(10, 30), sweep.Size(300, 1000)
+			a.Layers = suite.ShortLayers()
 			tobtest.Run(t, func() seasons.Variant { return v }, a)
 		})
 	}

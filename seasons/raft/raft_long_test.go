@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/suite"
 	"paxon/internal/sweep"
 	"paxon/node"
 	"paxon/node/backup"
@@ -18,7 +19,7 @@ import (
 	"paxon/sim"
 )
 
-func TestSuite(t *testing.T) { conforms(t, sweep.Size(20, 100)) }
+func TestSuite(t *testing.T) { conforms(t, sweep.Size(20, 100), suite.ShortLayers()...) }
 
 func TestThinLinks(t *testing.T) {
 	c := sim.DefaultConfig(seasontest.Variant(t, "raft"), 3)

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/history"
+	"paxon/internal/suite"
 	"paxon/seasons"
 	"paxon/sim"
 	"paxon/tob/tobtest"
@@ -21,6 +22,7 @@ func TestConformance(t *testing.T) {
 			v, n := variant(t, name)
 			a := tobtest.Assumed(v, n)
 			a.Seeds, a.Schedules = 50, 2000
+			a.Layers = suite.ShortLayers()
 			tobtest.Run(t, func() seasons.Variant { return v }, a)
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/suite"
 	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -36,8 +37,10 @@ func TestBroken(t *testing.T) { partsFail(t, sweep.Sample(broken.Parts()[2:], 3)
 func TestSoundAtLength(t *testing.T) {
 	v, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)
+	five := tobtest.Assumed(v, 5)
+	five.Layers = suite.ShortLayers()
 	suites := []func(){
-		func() { tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 5)) },
+		func() { tobtest.Run(t, func() seasons.Variant { return v }, five) },
 		func() { tobtest.Run(t, seasons.Paxos, conformance.CrashRecovery()) },
 		func() { tobtest.Run(t, seasons.CrashStop, conformance.CrashStop()) },
 	}
