@@ -24,7 +24,7 @@ func TestConformance(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			v := compose(t, name)
 			a := tobtest.Assumed(v, 3)
-			a.Layers = []string{ // Paxon's hunt does tobtest.Long. In a copy of this test, leave Layers empty.
+			a.Layers = []string{ // Paxon's hunt does tobtest.Long. In your copy, leave Layers empty.
 				conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
 				conformance.Hygiene,
 			}

@@ -22,7 +22,7 @@ func TestConformance(t *testing.T) {
 	})
 	t.Run("broadcast", func(t *testing.T) {
 		a := tobtest.Assumed(v, 3)
-		a.Layers = []string{ // Paxon's hunt does tobtest.Long. In a copy of this test, leave Layers empty.
+		a.Layers = []string{ // Paxon's hunt does tobtest.Long. In your copy, leave Layers empty.
 			conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
 			conformance.Hygiene,
 		}
