@@ -1,0 +1,26 @@
+package tobtest
+
+import (
+	"fmt"
+	"time"
+)
+
+// rate bounds the events in each span of virtual time. So it ends a run whose parts loop.
+type rate struct {
+	span   time.Duration
+	most   int
+	began  time.Duration // The present span.
+	events int           // In the present span.
+}
+
+// count counts an event, and fails if its span has too many.
+func (r *rate) count(now time.Duration) error {
+	if now-r.began >= r.span {
+		r.began, r.events = now, 0
+	}
+	if r.events++; r.events > r.most {
+		return fmt.Errorf("time stands still or crawls, with over %d events in %v: look for a timer of "+
+			"zero or less, as after an overflow, and for messages that multiply", r.most, r.span)
+	}
+	return nil
+}
