@@ -10,6 +10,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/leader/leadertest"
+	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob/tobtest"
 )
@@ -36,4 +37,15 @@ func TestWL1OfAnElectionWithMessages(t *testing.T) {
 	for _, a.Processes = range []int{1, 2, 3, 5} {
 		leadertest.RunVariant(t, auctioned(""), a)
 	}
+}
+
+// RunVariant has no lasting fault of a living leader. So an election also needs the long run of tobtest.
+func TestAnElectionMustObeyFit(t *testing.T) {
+	check := func(flaw string) error {
+		a := conformance.CrashRecovery()
+		a.Layers = []string{tobtest.Long}
+		return tobtest.Check(func() seasons.Variant { return auctioned(flaw) }, a)
+	}
+	require.NoError(t, check(""))
+	require.ErrorContains(t, check("ignores Fit"), "the leader hears no process")
 }

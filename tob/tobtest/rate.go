@@ -18,9 +18,10 @@ func (r *rate) count(now time.Duration) error {
 	if now-r.began >= r.span {
 		r.began, r.events = now, 0
 	}
-	if r.events++; r.events > r.most {
-		return fmt.Errorf("time stands still or crawls, with over %d events in %v: look for a timer of "+
-			"zero or less, as after an overflow, and for messages that multiply", r.most, r.span)
+	r.events++
+	if r.events > r.most {
+		return fmt.Errorf("time crawls, with over %d events in %v: look for a timer that is "+
+			"far too short, and for messages that multiply", r.most, r.span)
 	}
 	return nil
 }

@@ -117,7 +117,8 @@ func TestEachKindOfStepFindsAMistake(t *testing.T) {
 		variant    seasons.Variant
 		step, hint string
 	}{
-		"a timer becomes zero": {wornTimers(0), "ten minutes of calm", "events in 1ms"},
+		"a timer becomes zero": {wornTimers(0), "ten minutes of calm", "sets a timer of 0s"},
+		"a timer becomes 1 µs": {wornTimers(time.Microsecond), "ten minutes of calm", "events in 1ms"},
 		"a timer becomes tiny": {wornTimers(time.Millisecond / 50), "ten minutes of calm", "events in 1s"},
 		"a timer sleeps":       {wornTimers(time.Hour), "away after the calm", "a timer that stops"},
 		"links give up":        {givesUp(), "a follower is away", "gives up on a silent peer"},
