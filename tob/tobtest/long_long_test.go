@@ -42,6 +42,7 @@ func TestTheLongRunKeepsToTheAssumptions(t *testing.T) {
 		{"quorums of all", needsAll, conformance.CrashRecovery()},
 		{"no loss", uncappedBackOff(), conformance.Assumptions{Crashes: 1}},
 		{"times of a real process", realTimes, conformance.CrashRecovery()},
+		{"one process", seasons.Paxos(), tobtest.Assumed(seasons.Paxos(), 1)},
 		{"two processes", seasons.Paxos(), tobtest.Assumed(seasons.Paxos(), 2)},
 	}, 3) {
 		passesTheLongRun(t, w.name, w.variant, w.assumed)

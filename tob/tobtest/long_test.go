@@ -20,7 +20,3 @@ func passesTheLongRun(t *testing.T, name string, v seasons.Variant, a conformanc
 		require.Equal(t, 1, runs)
 	})
 }
-
-func TestOneProcessPassesTheLongRun(t *testing.T) {
-	passesTheLongRun(t, "paxos", seasons.Paxos(), tobtest.Assumed(seasons.Paxos(), 1))
-}
