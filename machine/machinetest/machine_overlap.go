@@ -7,28 +7,39 @@ import (
 	"time"
 
 	"paxon/machine/state"
+	"paxon/sim"
 )
 
 // A replica takes a snapshot for a backup or a digest while it still writes an earlier one. A machine may
 // refuse one of the two by an error, or let the second wait for the first. So only the images that end
 // without an error are judged.
 
-// patience is how long the first image waits for a step of the second. The contract allows both orders, so a
-// time-out can hide a mistake, but fails no correct machine.
-const patience = 100 * time.Millisecond
+// firstPatience is how long the first image waits for a step of the second. The contract allows both orders,
+// so a time-out can hide a mistake, but fails no correct machine. Each time-out halves the patience, which
+// bounds the time for a machine that always delays.
+const firstPatience = 100 * time.Millisecond
 
-// begin runs a step in the background, and waits for it with patience. The channel is closed at its end.
-func begin(step func()) (ended <-chan struct{}, inTime bool) {
+// begin runs a step in the background, and waits for it with patience. Await waits for its end, and passes
+// its panic on.
+func (t *trial) begin(step func()) (await func(), inTime bool) {
+	var panicked *sim.Violation
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		step()
+		panicked, _ = sim.Guard(step)
 	}()
+	await = func() {
+		<-done
+		if panicked != nil {
+			panic("machinetest: while two snapshots overlap: " + panicked.Detail + "\n" + panicked.Stack)
+		}
+	}
 	select {
 	case <-done:
-		return done, true
-	case <-time.After(patience):
-		return done, false
+		return await, true
+	case <-time.After(firstPatience >> t.timeouts):
+		t.timeouts++
+		return await, false
 	}
 }
 
@@ -67,7 +78,7 @@ func (t *trial) checkOverlaps(m state.Machine, sound []byte, cut int) error {
 		secondCut int
 		save      func(m state.Machine, first, second *snapshot) error
 	}{
-		{t.halfway(cut), saveWithin},
+		{t.halfway(cut), t.saveWithin},
 		{cut, t.saveAroundCommands},
 	} {
 		largest := &snapshot{} // It lets a reused buffer grow, so that the next snapshots fit into it.
@@ -99,24 +110,25 @@ func (t *trial) overlap(
 		first.save()
 		return err
 	}
-	taken, inTime := begin(func() { second.take(m) })
+	awaitSecond, inTime := t.begin(func() { second.take(m) })
 	if inTime {
+		awaitSecond()
 		return save(m, first, second)
 	}
 	first.save()
-	<-taken
+	awaitSecond()
 	second.save()
 	return nil
 }
 
 // saveWithin saves the second snapshot during a slow Write of the first. It finds a shared buffer.
-func saveWithin(_ state.Machine, first, second *snapshot) error {
-	var saved <-chan struct{}
-	saveSecond := sync.OnceFunc(func() { saved, _ = begin(second.save) })
+func (t *trial) saveWithin(_ state.Machine, first, second *snapshot) error {
+	var awaitSecond func()
+	saveSecond := sync.OnceFunc(func() { awaitSecond, _ = t.begin(second.save) })
 	first.beforeWrite = saveSecond
 	first.save()
 	saveSecond() // The first image may have written nothing.
-	<-saved
+	awaitSecond()
 	return nil
 }
 
@@ -124,12 +136,12 @@ func saveWithin(_ state.Machine, first, second *snapshot) error {
 // copy-on-write that ends with any image, and not with the last.
 func (t *trial) saveAroundCommands(m state.Machine, first, second *snapshot) error {
 	var err error
-	saved, inTime := begin(second.save)
+	awaitSecond, inTime := t.begin(second.save)
 	if inTime {
 		err = t.apply(m, second.cut, t.length())
 	}
 	first.save()
-	<-saved
+	awaitSecond()
 	return err
 }
 

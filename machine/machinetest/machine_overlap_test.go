@@ -137,3 +137,23 @@ func TestCheckMachineAllowsALateOrRefusedSecondSnapshot(t *testing.T) {
 		require.NoError(t, checkInVirtualTime(t, empty), "%T", empty())
 	}
 }
+
+// intolerant panics at a second snapshot.
+type intolerant struct{ exclusive }
+
+func (m intolerant) Snapshot() (state.Image, error) {
+	if len(m.busy) > 0 {
+		panic("one at a time")
+	}
+	return m.exclusive.Snapshot()
+}
+
+func TestThePanicOfASecondSnapshotReachesTheCaller(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		empty := func() state.Machine {
+			return intolerant{exclusive{buffered: newBuffered(), busy: make(chan struct{}, 1)}}
+		}
+		defer func() { require.Contains(t, recover(), "while two snapshots overlap: one at a time") }()
+		require.NoError(t, machinetest.CheckMachine(empty, [][]byte{[]byte("a")}))
+	})
+}
