@@ -24,16 +24,19 @@ type auction struct {
 
 // fitness knows which processes are able to lead. A leader that hears no process is up, but not fit.
 type fitness struct {
-	self  process.ID
-	own   interface{ Fit() bool } // The Ω of this process.
-	peers map[process.ID]bool     // As of their last heartbeats.
+	process.Net[omega.Heartbeat] // The links of Ω, which show the heartbeats of this process.
+
+	told map[process.ID]bool // Fit of the last heartbeat of each process.
+}
+
+func (f *fitness) Send(to process.ID, beat omega.Heartbeat) {
+	f.told[f.Self()] = beat.Fit
+	f.Net.Send(to, beat)
 }
 
 func (f *fitness) of(p process.ID) bool {
-	if p == f.self {
-		return f.own.Fit()
-	}
-	return f.peers[p]
+	alone := len(f.All()) == 1 // Then no heartbeat is sent.
+	return alone || f.told[p]
 }
 
 // withFitness connects the fitness of each process to its Ω.
@@ -43,17 +46,15 @@ func withFitness(v seasons.Variant) seasons.Variant {
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
 		f := seasons.Meet[fitness](h)
-		f.self, f.peers = net.Self(), map[process.ID]bool{}
+		f.Net, f.told = net, map[process.ID]bool{}
 		next := hooks.Beat
 		hooks.Beat = func(from process.ID, beat omega.Heartbeat) {
-			f.peers[from] = beat.Fit
+			f.told[from] = beat.Fit
 			if next != nil {
 				next(from, beat)
 			}
 		}
-		part := detector(h, net, c, hooks)
-		f.own = part.(interface{ Fit() bool })
-		return part
+		return detector(h, f, c, hooks)
 	}
 	return v
 }
