@@ -54,8 +54,10 @@ type snapshot struct {
 
 func (s *snapshot) take(m state.Machine) { s.image, s.err = m.Snapshot() }
 
+func (s *snapshot) refused() bool { return s.err != nil }
+
 func (s *snapshot) save() {
-	if s.err == nil {
+	if !s.refused() {
 		s.err = s.image(s)
 	}
 }
@@ -147,7 +149,7 @@ func (t *trial) saveAroundCommands(m state.Machine, first, second *snapshot) err
 
 // judge lets a machine go on from a snapshot, unless that was refused.
 func (t *trial) judge(m state.Machine, s *snapshot) error {
-	if refused := s.err != nil; refused {
+	if s.refused() {
 		return nil
 	}
 	return t.resume(m, s.written.Bytes(), s.cut)

@@ -120,8 +120,8 @@ func (s termScript) run(config sim.Config, change rig.Change) sim.Result {
 	versions := map[process.ID]uint32{}
 	c = newCluster(config, rig.Config{
 		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8}, Change: change,
-		Part:    replica.Config{ImageBytes: 512, Silence: moment, TermTimeout: 4 * moment},
-		Clock:   func(h seasons.Host) time.Time {
+		Part: replica.Config{ImageBytes: 512, Silence: moment, TermTimeout: 4 * moment},
+		Clock: func(h seasons.Host) time.Time {
 			return c.clock().Add(-time.Duration(h.Net.Self()) * moment)
 		},
 		Version: func(h seasons.Host) uint32 { return versions[h.Net.Self()] },

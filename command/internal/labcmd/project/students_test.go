@@ -72,11 +72,12 @@ func (c *class) ask(p process.ID, e lockstep.Event) (lockstep.Answer, error) {
 	if e.Kind == lockstep.Start {
 		s := &student{class: c, id: int(p), n: len(e.Nodes), dice: rand.New(rand.NewPCG(uint64(e.Seed), 0))}
 		s.done, s.majority, s.protocol = map[string]bool{}, s.n/2+1, &raft{student: s}
-		if c.on["paxos"] {
+		switch {
+		case c.on["paxos"]:
 			s.protocol = &paxos{student: s}
-		} else if c.on["slots"] {
+		case c.on["slots"]:
 			s.protocol = &slots{student: s}
-		} else if c.on["pre-vote"] {
+		case c.on["pre-vote"]:
 			s.protocol = &preVoter{raft: &raft{student: s}}
 		}
 		if c.on["majority-of-three"] {
