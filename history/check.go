@@ -59,18 +59,17 @@ type Result struct {
 
 // Check searches for an order of the operations that total order broadcast allows. A history that it cannot
 // decide within the timeout is Undecided; 0 is no limit. The error is an *OperationError for an operation
-// that no process could have answered so.
+// that no process could have answered so. A correct history takes memory in proportion to its length.
 func Check(history []Operation, timeout time.Duration) (Result, error) {
 	p, err := newPlan(history)
 	if err != nil {
 		return Result{}, err
 	}
 	limit := order.NewClock(timeout)
-	ok := porcupine.CheckOperations(model(p.sessions, limit), p.steps)
+	ok, excerpt, from := p.pieces(limit).Check()
 	r := Result{Verdict: verdict(ok, limit.Expired), Counts: p.counts}
 	if r.Verdict == Violation {
-		_, info := search(p, timeout)
-		r.Reason = order.Explain("steps", p.steps, info)
+		r.Reason = excerpt.Explain("steps", excerpt.Search(model(from, order.NewClock(timeout))))
 	}
 	return r, nil
 }
@@ -85,19 +84,24 @@ func verdict(ok, expired bool) Verdict {
 	return Violation
 }
 
-// search searches again and keeps the orders that it finds. The model that it returns can show them.
-func search(p plan, timeout time.Duration) (porcupine.Model, porcupine.LinearizationInfo) {
-	_, info := porcupine.CheckOperationsVerbose(model(p.sessions, order.NewClock(timeout)), p.steps, 0)
-	return model(p.sessions, order.NewClock(0)), info
+func (p *plan) pieces(limit *order.Clock) order.Pieces[*state] {
+	return order.Pieces[*state]{
+		History: p.steps, Points: p.points(), Size: order.Piece,
+		Start: &state{come: make([]int, p.sessions)},
+		Model: func(from *state, _ []porcupine.Operation) porcupine.Model { return model(from, limit) },
+	}
 }
 
 // Draw writes Porcupine's picture of a history, as HTML. It shows which operations can be put in an order,
-// and which cannot. The error is an *OperationError, or the writer's.
+// and which cannot. Beyond 20,000 steps it shows only those around the violation, or else the last ones
+// checked. An answered broadcast is two steps, and a read is one.
+// The error is an *OperationError, or the writer's.
 func Draw(w io.Writer, history []Operation, timeout time.Duration) error {
 	p, err := newPlan(history)
 	if err != nil {
 		return err
 	}
-	m, info := search(p, timeout)
-	return porcupine.Visualize(m, info, w)
+	excerpt, from := p.pieces(order.NewClock(timeout)).Excerpt()
+	info := excerpt.Search(model(from, order.NewClock(timeout)))
+	return excerpt.Draw(w, model(from, order.NewClock(0)), info)
 }

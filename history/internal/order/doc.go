@@ -1,6 +1,6 @@
-// Package order explains why Porcupine found no order for a history, and limits the time of its search.
+// Package order limits the memory and the time of Porcupine's search, and explains why it found no order.
 //
-//	Implements   Explain, Clock
+//	Implements   Pieces, Excerpt, Clock
 //	Uses         github.com/anishathalye/porcupine
 //	Used by      history, history/keys, history/journals
 package order
