@@ -144,8 +144,11 @@ func (p *planner) note(o *Operation) {
 func (p *planner) noteReads() {
 	for i := range p.history {
 		for _, e := range p.history[i].Entries {
-			p.places = append(p.places, e.At)
-			if m := p.messages[e.Value]; m != nil && m.read.Instance == 0 {
+			m := p.messages[e.Value]
+			if m == nil || m.read != e.At { // Many reads may repeat a place.
+				p.places = append(p.places, e.At)
+			}
+			if m != nil && m.read.Instance == 0 {
 				m.read = e.At
 			}
 		}
@@ -207,10 +210,11 @@ func (p *planner) addAnswer(o *Operation) {
 		begin = o.Return // See step.
 	} else {
 		st.kind, st.rank = readStep, p.rank(o.From)
-		for _, e := range o.Entries {
-			st.ranks = append(st.ranks, p.rank(e.At))
-		}
-		st.end = st.rank + len(st.ranks)
+		st.end = st.rank + len(o.Entries)
+		places := p.places[st.rank:min(st.end, len(p.places))]
+		st.gapless = slices.EqualFunc(o.Entries, places, func(e Entry, at tob.Position) bool {
+			return e.At == at
+		})
 		st.bounded = o.To.Instance != 0
 		if st.bounded {
 			st.end = p.rank(o.To)

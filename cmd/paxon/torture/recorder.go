@@ -3,6 +3,8 @@ package torture
 import (
 	"bytes"
 	"fmt"
+	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"sync"
@@ -17,6 +19,7 @@ type recorder struct {
 
 	mu      sync.Mutex
 	history []history.Operation
+	log     []history.Entry // What the reads have seen, as far as they agree.
 	lanes   int
 }
 
@@ -34,7 +37,24 @@ func (r *recorder) lane() int {
 func (r *recorder) add(o history.Operation) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	o.Entries = r.share(o.Entries)
 	r.history = append(r.history, o)
+}
+
+// share returns equal entries, which are a part of the log if they agree with it. Each start of a process is
+// read from the beginning, so copies would grow with the square of the duration.
+func (r *recorder) share(entries []history.Entry) []history.Entry {
+	if len(entries) == 0 {
+		return entries
+	}
+	begin := sort.Search(len(r.log), func(i int) bool { return !r.log[i].At.Less(entries[0].At) })
+	end := begin + len(entries)
+	known := r.log[begin:min(end, len(r.log))]
+	if !slices.Equal(known, entries[:len(known)]) {
+		return entries
+	}
+	r.log = append(r.log, entries[len(known):]...)
+	return r.log[begin:end:end]
 }
 
 // all is the history so far.
