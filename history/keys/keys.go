@@ -177,16 +177,9 @@ func model(budget *int) porcupine.Model {
 	return of.ToModel()
 }
 
-// Porcupine keeps a bit for each operation at each step. The answers do not fix the state of a key, so its
-// history cannot be checked in pieces.
-const (
-	maxOperations = 100_000   // A correct history of this length takes 1.2 GiB.
-	bytesBeyond   = 256 << 20 // For the search of a longer history, which may still find an early violation.
-)
-
 // Check says why no order of the operations of one key agrees with all answers, "" if one does. Decided is
-// false if that took more steps than the budget allows. Memory grows with the square of the length, so a
-// history of more than 100,000 operations is never found correct: its search ends at 256 MiB.
+// false if that took more steps than the budget allows. The budget also limits the memory: each step keeps up
+// to one bit for each operation. The answers do not fix the state of a key, so the history is checked whole.
 func Check(history []Operation, budget int) (reason string, decided bool) {
 	steps := make([]porcupine.Operation, len(history))
 	for i := range history {
@@ -196,10 +189,6 @@ func Check(history []Operation, budget int) (reason string, decided bool) {
 			end = math.MaxInt64
 		}
 		steps[i] = porcupine.Operation{ClientId: o.Client, Input: o, Call: o.Call, Return: end}
-	}
-	if len(history) > maxOperations {
-		bytesPerStep := len(history) / 8
-		budget = min(budget, bytesBeyond/bytesPerStep)
 	}
 	left := budget
 	if porcupine.CheckOperations(model(&left), steps) {
