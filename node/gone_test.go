@@ -217,3 +217,44 @@ func TestASoundDirectoryIsNotBarred(t *testing.T) {
 		})
 	}
 }
+
+// mountLate starts the process on an outdated copy of a folder, and then brings back the true one. The
+// process has started so many times on the true folder since the copy was made.
+func (m movable) mountLate(folder string, starts int) {
+	outdated := filepath.Join(m.t.TempDir(), "outdated")
+	m.Stop(1)
+	m.must(os.CopyFS(outdated, os.DirFS(folder)))
+	for range starts {
+		m.Start(1)
+		m.Broadcast(1, []byte("late"))
+		m.Stop(1)
+	}
+	m.must(os.Rename(folder, m.away))
+	m.must(os.Rename(outdated, folder))
+	m.Start(1)
+	awaitLook()
+	m.must(os.Rename(folder, outdated))
+	m.must(os.Rename(m.away, folder))
+}
+
+func TestALateMountDoesNotBarTheTrueDirectory(t *testing.T) {
+	for starts, name := range []string{"a lower incarnation", "the same incarnation", "a higher one"} {
+		runMovable(t, name, func(m movable) {
+			m.mountLate(m.dir, starts)
+			m.requireGone()
+			require.ErrorContains(m.t, m.Node(1).Gone(), "the true directory")
+			m.Kill(1)
+			m.must(m.TryStart(1))
+			s, err := m.Node(1).Backup(m.t.Context(), new(strings.Builder), node.BackupOptions{})
+			m.must(err)
+			require.EqualValues(m.t, 1+starts, s.Entries)
+		})
+	}
+	runMovable(t, "only the log", func(m movable) {
+		m.mountLate(m.log(), 0)
+		m.requireGone()
+		m.Kill(1)
+		require.NoFileExists(m.t, filepath.Join(m.dir, "barred.json"))
+		require.NoFileExists(m.t, filepath.Join(m.log(), "barred.json"))
+	})
+}

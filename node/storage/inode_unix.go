@@ -8,10 +8,13 @@ import (
 )
 
 // sameInode is os.SameFile, which does not accept the FileInfo of a vfs.FS.
-func sameInode(a, b fs.FileInfo) bool {
+func sameInode(a, b fs.FileInfo, by numbering) bool {
 	x, hasX := a.Sys().(*syscall.Stat_t)
 	y, hasY := b.Sys().(*syscall.Stat_t)
-	return hasX && hasY && x.Dev == y.Dev && x.Ino == y.Ino
+	if !hasX || !hasY || x.Ino != y.Ino {
+		return false
+	}
+	return by == byInode || x.Dev == y.Dev
 }
 
 // isDeleted reports whether an open file has lost its last name.
