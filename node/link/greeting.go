@@ -210,14 +210,30 @@ func (l *Links) judge(h hello, stream bool) string {
 	case l.peer(h.From) == nil && (stream || l.config.Admit == nil || h.From == 0):
 		return l.noPeer(h.From)
 	case h.Variant != l.config.Variant:
-		return fmt.Sprintf("%v runs variant %q, %v variant %.*q: run the same variant everywhere, with the "+
-			"same parameters", self, l.config.Variant, h.From, maxName, h.Variant)
+		return fmt.Sprintf("%v runs variant %q, %v variant %.*q: %s",
+			self, l.config.Variant, h.From, maxName, h.Variant, variantAdvice(l.config.Variant, h.Variant))
 	case h.Fingerprint != l.config.Codec.Fingerprint():
 		return fmt.Sprintf("the messages of %v have the fingerprint %s, those of %v %s: "+
 			"run the same build everywhere%s",
 			self, quoted(l.config.Codec.Fingerprint()), h.From, quoted(h.Fingerprint), l.types())
 	}
 	return ""
+}
+
+// variantAdvice says what to do about two variants that differ.
+func variantAdvice(own, came string) string {
+	if backupOf(own) == backupOf(came) {
+		return "run the same variant everywhere, with the same parameters"
+	}
+	return "they have not begun on the same backup: under this name of the cluster, a new process too " +
+		"needs an empty directory, and machine.Begin with the file of the founders"
+}
+
+// backupOf returns the backup that a state machine has put into the name of its variant, if there is one.
+func backupOf(variant string) string {
+	_, rest, _ := strings.Cut(variant, " backup=")
+	backup, _, _ := strings.Cut(rest, ",")
+	return backup
 }
 
 // types lists the types of message that only this process's variant has, if there are any.

@@ -104,3 +104,9 @@ func TestTheDirectoriesOfAnIntroduction(t *testing.T) {
 	require.Equal(t, &map[process.ID]string{2: "a", 4: ""}, c.Directories)
 	require.True(t, c.Invites)
 }
+
+func TestTheBackupOfAnIntroduction(t *testing.T) {
+	c, err := decodeCard([]byte(`{"backup":"7/000000ab"}`))
+	require.NoError(t, err)
+	require.Equal(t, "7/000000ab", c.Backup)
+}

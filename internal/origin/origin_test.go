@@ -1,0 +1,40 @@
+package origin_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/origin"
+)
+
+func TestTheFormatsOfAnOrigin(t *testing.T) {
+	fs, dir := vfs.Default, t.TempDir()
+	expect := func(name, content, known string) {
+		t.Helper()
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		require.NoError(t, err)
+		require.JSONEq(t, content, string(text))
+		came, err := origin.Known(fs, dir)
+		require.NoError(t, err)
+		require.Equal(t, known, came)
+	}
+	require.NoError(t, origin.Of(7, 0xab, false).Write(fs, dir))
+	expect("origin.json", `{"backup":"7/000000ab"}`, "7/000000ab")
+	require.NoError(t, origin.Of(2, 0xab, false).Write(fs, dir))
+	expect("origin.json", `{"backup":"2/000000ab"}`, "2/")
+	require.NoError(t, origin.Of(2, 0xab, true).Write(fs, dir))
+	expect("origin.json", `{"format":2,"backup":"2/000000ab"}`, "2/000000ab")
+	require.NoError(t, origin.Learn(fs, dir, "mixed"))
+	expect("lineage.json", `{"format":1,"backup":"mixed"}`, "mixed")
+	_, err := origin.Of(7, 0xab, true).Claim(dir, 1)
+	require.NoError(t, err)
+	expect("origin/origin.json", `{"format":2,"backup":"7/000000ab"}`, "mixed")
+
+	require.NoError(t, origin.File{Format: 3, Backup: "2/000000ab"}.Write(fs, dir))
+	_, err = origin.Read(fs, dir)
+	require.ErrorContains(t, err, "format 3")
+}
