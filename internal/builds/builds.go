@@ -1,6 +1,7 @@
 package builds
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -20,10 +21,27 @@ func Today(t *testing.T, pkg string) (program string) {
 // Of returns the program of a package at a commit.
 func Of(t *testing.T, commit, pkg string) (program string) {
 	t.Helper()
+	return build(t, checkOut(t, commit), pkg, unoptimized)
+}
+
+// Against returns the program of a package in the working tree, built with the library of a commit.
+func Against(t *testing.T, commit, pkg string) (program string) {
+	t.Helper()
+	dir := checkOut(t, commit)
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, pkg)))
+	require.NoError(t, os.CopyFS(filepath.Join(dir, pkg), os.DirFS(filepath.Join(root(t), pkg))))
+	return build(t, dir, pkg, unoptimized)
+}
+
+// unoptimized compiles faster.
+const unoptimized = "-gcflags=paxon/...=-N -l -dwarf=false"
+
+func checkOut(t *testing.T, commit string) string {
+	t.Helper()
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
 	run(t, root(t), "git", "archive", "--output", archive, commit)
 	run(t, dir, "tar", "-xf", archive)
-	return build(t, dir, pkg, "-gcflags=paxon/...=-N -l -dwarf=false") // These flags compile faster.
+	return dir
 }
 
 func root(t *testing.T) string {
