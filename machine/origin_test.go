@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 	"testing"
@@ -33,16 +32,12 @@ const inventedName = "test-restored-0123456789ab"
 // backups are those on which the processes begin.
 type backups map[process.ID][]byte
 
-// backupOf returns the backup of a counter with one "a". Restore ignores the padding.
-func backupOf(t *testing.T, cluster string, next register.Instance, padding string) []byte {
+// backupOf returns the backup of a counter with one "a".
+func backupOf(t *testing.T, cluster string, next register.Instance) []byte {
 	t.Helper()
 	var b bytes.Buffer
 	head := state.Head{Order: tob.Checkpoint{Next: next}}
-	_, err := image.Write(&b, cluster, next, head.Encode(), func(w io.Writer) error {
-		require.NoError(t, machine.MapImage(map[string]int{"a": 1})(w))
-		_, err := io.WriteString(w, padding)
-		return err
-	})
+	_, err := image.Write(&b, cluster, next, head.Encode(), machine.MapImage(map[string]int{"a": 1}))
 	require.NoError(t, err)
 	return b.Bytes()
 }
@@ -83,7 +78,7 @@ func (c *cluster) parted(id, peer process.ID, reason string) {
 }
 
 func TestUnderTheNameOfItsBackupANewcomerNeedsNone(t *testing.T) {
-	file := backupOf(t, "test", 10, "")
+	file := backupOf(t, "test", 10)
 	s, err := backup.VerifyImage(t.Context(), bytes.NewReader(file))
 	require.NoError(t, err)
 	runRestored(t, s.Name(s.Cluster), backups{1: file, 2: file, 3: file, 5: file}, func(c *cluster) {
@@ -98,7 +93,7 @@ func TestUnderTheNameOfItsBackupANewcomerNeedsNone(t *testing.T) {
 }
 
 func TestAFreeNameTellsANewcomerToBegin(t *testing.T) {
-	file := backupOf(t, "test", 10, "")
+	file := backupOf(t, "test", 10)
 	runRestored(t, "free", backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		require.ErrorIs(c.t, c.bringIn(4), context.DeadlineExceeded)
 		c.parted(4, 1, "machine.Begin")
@@ -110,7 +105,7 @@ func TestAFounderOfAnotherBackupStaysOutside(t *testing.T) {
 		"later": {10, 99}, "earlier": {99, 10}, "of the same instance": {2, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			right, wrong := backupOf(t, "test", x.right, ""), backupOf(t, "other", x.wrong, "")
+			right, wrong := backupOf(t, "test", x.right), backupOf(t, "other", x.wrong)
 			runRestored(t, inventedName, backups{1: right, 2: right, 3: wrong}, func(c *cluster) {
 				c.do(c.at[1], "b", 1)
 				c.parted(1, 3, "the same file")
@@ -128,7 +123,7 @@ func TestAFounderOfAnotherBackupStaysOutside(t *testing.T) {
 }
 
 func TestTwoNewcomersWaitForAMember(t *testing.T) {
-	file := backupOf(t, "test", 10, "")
+	file := backupOf(t, "test", 10)
 	runRestored(t, inventedName, backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		c.prepare = func(config *machine.Config, _ *counter) {
 			config.Node.Cluster = inventedName
@@ -143,18 +138,9 @@ func TestTwoNewcomersWaitForAMember(t *testing.T) {
 	})
 }
 
-// The engine ordered makes such images.
-func TestFoundersMayMakeTheirOwnImages(t *testing.T) {
-	files := backups{1: backupOf(t, "", 2, "1"), 2: backupOf(t, "", 2, "2"), 3: backupOf(t, "", 2, "3")}
-	runRestored(t, inventedName, files, func(c *cluster) {
-		require.NoError(c.t, c.bringIn(4))
-		c.agree(map[string]int{"a": 1})
-	})
-}
-
 // p3 gets the directory that an earlier build leaves: it has another origin, and has met the founders.
 func TestFoundersThatHaveServedTogetherAreNotParted(t *testing.T) {
-	file := backupOf(t, "test", 10, "")
+	file := backupOf(t, "test", 10)
 	runRestored(t, inventedName, backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		c.agree(map[string]int{"a": 1})
 		c.Stop(3)
@@ -170,7 +156,7 @@ func TestFoundersThatHaveServedTogetherAreNotParted(t *testing.T) {
 
 // With summer each founder decides alone, so it needs no handshake to serve.
 func TestSharedDisksRefuseAFounderOfAnotherBackup(t *testing.T) {
-	right, wrong := backupOf(t, "test", 10, ""), backupOf(t, "test", 99, "")
+	right, wrong := backupOf(t, "test", 10), backupOf(t, "test", 99)
 	for _, name := range []string{"free", inventedName} {
 		shared := []string{t.TempDir(), t.TempDir(), t.TempDir()}
 		require.NoError(t, disks.Format(name, shared))

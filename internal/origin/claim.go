@@ -28,7 +28,7 @@ func (f File) Claim(disk string, p process.ID) (File, error) {
 		return File{}, err
 	}
 	renameErr := os.Rename(prepared, claim)
-	found, err := decode(vfs.Default, filepath.Join(claim, FileName), fileFormat)
+	found, err := decode(vfs.Default, filepath.Join(claim, FileName))
 	if err != nil {
 		return File{}, errors.Join(renameErr, err)
 	}
