@@ -155,20 +155,24 @@ func headline(r bench.Report) string {
 	}
 	unmeasured := func(row string) bool { return strings.Contains(row, "NaN") }
 	rows := slices.DeleteFunc(strings.SplitAfter(byLoad(r, columns...), "\n"), unmeasured)
-	r.Points = slices.DeleteFunc(slices.Clone(r.Points), func(p bench.Point) bool {
-		return p.System != "" && !strings.HasPrefix(p.System, "etcd")
-	})
-	least, most := math.Inf(1), 0.0
-	for _, p := range r.Points {
-		if nameOf(p.Setting) == oursByDefault {
-			ratio, _ := r.OverBest(p, rateOf, true)
-			least, most = min(least, ratio.Estimate), max(most, ratio.Estimate)
+	var shares []string
+	for _, row := range rows {
+		if share, ok := shareOfRow(row); ok {
+			shares = append(shares, fmt.Sprintf("%.2f", share))
 		}
 	}
 	return strings.Join(rows, "") + fmt.Sprintf(
-		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our fastest driver of etcd/raft, "+
-			"compared round by round.\n"+
-			"The run is of commit `%.12s`.\n", least, most, r.Conditions.Commit)
+		"\nRow by row, Paxon has %s of etcd/raft's rate.\n"+
+			"[Benchmarks](docs/benchmarks.md#beside-other-systems) has more loads and faster drivers.\n"+
+			"The run is of commit `%.12s`.\n", strings.Join(shares, ", "), r.Conditions.Commit)
+}
+
+// shareOfRow divides the first rate of a row by the second. It takes them as printed, as a reader does.
+func shareOfRow(row string) (share float64, ok bool) {
+	_, cells, _ := strings.Cut(strings.ReplaceAll(row, ",", ""), " | ")
+	var paxon, rival float64
+	_, err := fmt.Sscanf(cells, "%g | %g", &paxon, &rival)
+	return paxon / rival, err == nil
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.
