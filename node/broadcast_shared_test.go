@@ -169,3 +169,13 @@ func TestShortPayloadsHoldLittleMemory(t *testing.T) {
 		}
 	})
 }
+
+func TestAfterABurstTheNextSubmissionKeepsItsMemory(t *testing.T) {
+	var p pools
+	for range 2 * keptLong {
+		p.give([]*submission{{payloads: make([][]byte, 0, 8)}})
+	}
+	for i := range 2 * keptLong {
+		require.Equal(t, i < keptLong, p.take().payloads != nil, "submission %d", i)
+	}
+}
