@@ -106,3 +106,11 @@ func TestUnits(t *testing.T) {
 	require.Equal(t, "8 MiB", byteSize(8<<20))
 	require.Equal(t, "1025 B", byteSize(1025))
 }
+
+func TestTheLimitOfAPageIsPrintedOnce(t *testing.T) {
+	for _, size := range []int{16, page} {
+		r := sampleReport()
+		r.Points[1].Size = size
+		require.Equal(t, 1, strings.Count(r.limitsTable(), "forced write of 4 KiB"), "size %d", size)
+	}
+}
