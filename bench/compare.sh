@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Compares two commits on this machine: bash bench/compare.sh REV_A REV_B [flags of paxon bench]
 #                                   or: bash bench/compare.sh REV_A REV_B cluster [flags of paxon cluster]
+#                                   or: bash bench/compare.sh REV_A REV_B callers [flags, such as -test.bench]
 #
 # Both are built in temporary worktrees and measured in turns, A B, B A and so on, so that what drifts
 # on the machine meets both alike; then benchstat says what differs, and whether noise could. Above
@@ -10,6 +11,7 @@
 # COUNT   with cluster, how many lines of 42 B are generated and broadcast; 2000000 unless set
 #
 # With no flags: closed loops of 1, 64, 1,024 and 8,192, 128 B at the leader, fsync on and off, 1 s each.
+# With callers: BenchmarkCallers of package machine, as the working tree has it, on two commits from f1a11961 on.
 # Do not give --repeat, --benchstat or --json.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,11 +29,11 @@ revisions=("$1" "$2")
 shift 2
 arguments=("$@")
 [[ $# -gt 0 ]] || arguments=(--duration 1s --warm-up 500ms)
-[[ ${arguments[0]} == cluster ]] || arguments=(bench "${arguments[@]}")
-is_program() { [[ $1 == /* && -f $1 && -x $1 ]]; }
+[[ ${arguments[0]} == cluster || ${arguments[0]} == callers ]] || arguments=(bench "${arguments[@]}")
+is_program() { [[ ${arguments[0]} != callers && $1 == /* && -f $1 && -x $1 ]]; }
 for r in "${revisions[@]}"; do
 	is_program "$r" || git rev-parse --quiet --verify "$r^{commit}" >/dev/null ||
-		fail "$r: expected a commit of this repository, or the absolute path of a program"
+		fail "$r: expected a commit of this repository, or except with callers the absolute path of a program"
 done
 
 dir=$(mktemp -d)
@@ -50,6 +52,11 @@ for i in 0 1; do
 		cp "${revisions[i]}" "$dir/paxon-$side"
 	else
 		git worktree add --quiet --detach "$dir/$side" "${revisions[i]}"
+		if [[ ${arguments[0]} == callers ]]; then
+			cp machine/callers_test.go "$dir/$side/machine"
+			go test -C "$dir/$side" -c -o "$dir/paxon-$side" ./machine
+			continue
+		fi
 		(cd "$dir/$side" && go build -o "$dir/paxon-$side" ./cmd/paxon)
 	fi
 	help=$("$dir/paxon-$side" bench --help)
@@ -60,6 +67,11 @@ done
 measure_bench() { # side
 	"$dir/paxon-$1" "${arguments[@]}" --repeat 1 --benchstat "$dir/round.txt" >/dev/null
 	cat "$dir/round.txt" >>"$dir/$1.txt"
+}
+measure_callers() { # side
+	echo "# three members in one process" >>"$dir/$1.txt"
+	"$dir/paxon-$1" -test.run '^$' -test.bench Callers "${arguments[@]:1}" >>"$dir/$1.txt" ||
+		{ tail "$dir/$1.txt" >&2 && exit 1; }
 }
 # The rate is that up to the last delivery anywhere. The CPU time is that of the command and its processes.
 measure_cluster() { # side
