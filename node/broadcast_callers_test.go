@@ -60,7 +60,7 @@ func TestCallersEndWhileTheLoopIsBlocked(t *testing.T) {
 	}
 }
 
-// Short batches split the messages of one group. The delivery of the last one waits for the first caller.
+// Short batches split the messages of one submission. The delivery of the last one waits for the first caller.
 func TestACallerWaitsForNoLaterInstance(t *testing.T) {
 	first, last := large("a", 700), large("b", 700)
 	returned := make(chan struct{})
