@@ -106,7 +106,9 @@ for i in 0 1; do
 	fi
 	printf '  %s\n' "$(conditions "$side")"
 done
-printf 'paxon %s, %d rounds in turns on %d cores\n' "${arguments[*]}" "$rounds" "$(getconf _NPROCESSORS_ONLN)"
+measured="paxon ${arguments[*]}"
+[[ ${arguments[0]} != callers ]] || measured="BenchmarkCallers ${arguments[*]:1}"
+printf '%s, %d rounds in turns on %d cores\n' "${measured% }" "$rounds" "$(getconf _NPROCESSORS_ONLN)"
 printf 'load average %s before and %s after: what else ran shows there, and in the ranges\n\n' \
 	"$before" "$(load)"
 go tool -modfile=tools/go.mod benchstat "A ${revisions[0]}=$dir/a.txt" "B ${revisions[1]}=$dir/b.txt"

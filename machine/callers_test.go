@@ -38,8 +38,13 @@ func BenchmarkCallers(b *testing.B) {
 			habit   string
 			callers int
 		}{
-			{atOnce, 1}, {atOnce, 64}, {atOnce, 512}, {withDeadline, 512},
-			{computing, 64}, {atFollower, 512}, {pausing, 512},
+			{atOnce, 1},
+			{atOnce, 64},
+			{atOnce, 512},
+			{withDeadline, 512},
+			{computing, 64},
+			{atFollower, 512},
+			{pausing, 512},
 		} {
 			b.Run(fmt.Sprint(method, "/", load.habit, "/", load.callers), func(b *testing.B) {
 				n, call := calling(b, method, load.habit)

@@ -31,7 +31,7 @@ func enlisted(ctx context.Context, n *Node, payload string) <-chan error {
 		_, err := n.Broadcast(ctx, []byte(payload))
 		ended <- err
 	}()
-	for waiting() == before {
+	for waiting() == before && len(ended) == 0 {
 		runtime.Gosched()
 	}
 	return ended
@@ -60,7 +60,8 @@ func TestCallersEndWhileTheLoopIsBlocked(t *testing.T) {
 	}
 }
 
-// Short batches split the messages of one submission. The delivery of the last one waits for the first caller.
+// Short batches split the messages of one submission. The delivery of the last one waits for the first
+// caller.
 func TestACallerWaitsForNoLaterInstance(t *testing.T) {
 	first, last := large("a", 700), large("b", 700)
 	returned := make(chan struct{})
