@@ -44,10 +44,9 @@ type column struct {
 	cell  func(systems map[string]bench.Point) string
 }
 
-// byLoad is a Markdown table with a row for each load.
-func byLoad(r bench.Report, columns ...column) string {
-	var loads []string
-	systems := map[string]map[string]bench.Point{}
+// loadsOf returns the names of the loads in their order, and for each load the points by system.
+func loadsOf(r bench.Report) (loads []string, systems map[string]map[string]bench.Point) {
+	systems = map[string]map[string]bench.Point{}
 	for _, p := range r.Points {
 		load := rounded(float64(p.Outstanding), 5)
 		if p.Callers {
@@ -61,6 +60,12 @@ func byLoad(r bench.Report, columns ...column) string {
 		}
 		systems[load][nameOf(p.Setting)] = p
 	}
+	return loads, systems
+}
+
+// byLoad is a Markdown table with a row for each load.
+func byLoad(r bench.Report, columns ...column) string {
+	loads, systems := loadsOf(r)
 	var b strings.Builder
 	b.WriteString("| in flight |")
 	for _, c := range columns {
@@ -146,33 +151,34 @@ func ratios() []column {
 
 // headline is the table of README, with the loads that all its systems have taken.
 func headline(r bench.Report) string {
+	const digits, rival = 3, "etcd-keeping"
+	names := []string{oursByDefault, rival, "hashicorp", "dragonboat"}
+	// The shares divide the rates as they are printed, as a reader does.
+	printed := func(p bench.Point) float64 { return text.Significant(median(p, rateOf), digits) }
 	var columns []column
-	for _, name := range []string{oursByDefault, "etcd-keeping", "hashicorp", "dragonboat"} {
+	for _, name := range names {
 		title, _, _ := strings.Cut(titleOf(name), " (")
 		columns = append(columns, column{title, func(at map[string]bench.Point) string {
-			return rounded(median(at[name], rateOf), 3)
+			return rounded(printed(at[name]), digits)
 		}})
 	}
-	unmeasured := func(row string) bool { return strings.Contains(row, "NaN") }
-	rows := slices.DeleteFunc(strings.SplitAfter(byLoad(r, columns...), "\n"), unmeasured)
+	var shown bench.Report
 	var shares []string
-	for _, row := range rows {
-		if share, ok := shareOfRow(row); ok {
-			shares = append(shares, fmt.Sprintf("%.2f", share))
+	loads, systems := loadsOf(r)
+	for _, load := range loads {
+		at := systems[load]
+		unmeasured := func(name string) bool { return len(at[name].Repetitions) == 0 }
+		if slices.ContainsFunc(names, unmeasured) {
+			continue
 		}
+		shown.Points = slices.AppendSeq(shown.Points, maps.Values(at))
+		share := printed(at[oursByDefault]) / printed(at[rival])
+		shares = append(shares, fmt.Sprintf("%.2f", share))
 	}
-	return strings.Join(rows, "") + fmt.Sprintf(
-		"\nRow by row, Paxon has %s of etcd/raft's rate.\n"+
+	return byLoad(shown, columns...) + fmt.Sprintf(
+		"\nThese are Paxon's rates over etcd/raft's, row by row: %s.\n"+
 			"[Benchmarks](docs/benchmarks.md#beside-other-systems) has more loads and faster drivers.\n"+
 			"The run is of commit `%.12s`.\n", strings.Join(shares, ", "), r.Conditions.Commit)
-}
-
-// shareOfRow divides the first rate of a row by the second. It takes them as printed, as a reader does.
-func shareOfRow(row string) (share float64, ok bool) {
-	_, cells, _ := strings.Cut(strings.ReplaceAll(row, ",", ""), " | ")
-	var paxon, rival float64
-	_, err := fmt.Sscanf(cells, "%g | %g", &paxon, &rival)
-	return paxon / rival, err == nil
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.

@@ -57,7 +57,7 @@ func TestHeadline(t *testing.T) {
 | --- | --: | --: | --: | --: |
 | 8,192 | 1,220,000 | 612,000 | 7 | 14 |
 
-Row by row, Paxon has 1.99 of etcd/raft's rate.
+These are Paxon's rates over etcd/raft's, row by row: 1.99.
 [Benchmarks](docs/benchmarks.md#beside-other-systems) has more loads and faster drivers.
 `+"The run is of commit `abc`.\n", headline(r))
 	for _, row := range []string{
