@@ -99,7 +99,8 @@ func (s clockScript) run(config sim.Config, change rig.Change) sim.Result {
 
 func oneWrongClock(c *cluster, off map[process.ID]time.Duration) {
 	off[c.third] = -wrongBy
-	if c.write(c.third, 1); c.clock().Sub(c.replicas[c.third].Agreed().Now()) > nearBy {
+	c.write(c.third, 1)
+	if c.clock().Sub(c.replicas[c.third].Agreed().Now()) > nearBy {
 		c.Fail(Near, "a command of %v has the time of its clock, which is behind", c.third)
 	}
 	off[c.third] = wrongBy
@@ -116,7 +117,8 @@ func oneWrongClock(c *cluster, off map[process.ID]time.Duration) {
 
 func rewind(c *cluster, off map[process.ID]time.Duration) {
 	off[c.leader], off[c.second], off[c.third] = wrongBy, wrongBy, wrongBy
-	if c.write(c.leader, 1); c.replicas[c.leader].Agreed().Now().Before(c.clock().Add(wrongBy - nearBy)) {
+	c.write(c.leader, 1)
+	if c.replicas[c.leader].Agreed().Now().Before(c.clock().Add(wrongBy - nearBy)) {
 		c.Fail(Progress, "all clocks have jumped, but the agreed time does not follow")
 	}
 	clear(off)

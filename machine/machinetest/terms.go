@@ -180,7 +180,8 @@ func upgrade(c *cluster, versions map[process.ID]uint32) {
 	if c.replicas[c.third].Agreed().Version != 1 {
 		c.Fail(Progress, "all replicas have version 1, but it is not in force")
 	}
-	if restart(c.third, 0); c.replicas[c.third].TooOld() == nil {
+	restart(c.third, 0)
+	if c.replicas[c.third].TooOld() == nil {
 		c.Fail(rig.Agreed, "%v runs with version 0, but version 1 is in force", c.third)
 	}
 	restart(c.third, 1)

@@ -144,7 +144,8 @@ func (s *wordSite) start(ps ...int) {
 		require.NoError(s.t, err)
 		s.children[p] = c
 		s.t.Cleanup(func() {
-			if c.Kill(); s.t.Failed() {
+			c.Kill()
+			if s.t.Failed() {
 				s.t.Log(c.Err())
 			}
 		})

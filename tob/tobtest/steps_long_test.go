@@ -38,7 +38,8 @@ type worn struct {
 }
 
 func (w *worn) After(d time.Duration, fire func()) (cancel func()) {
-	if w.armed++; w.armed > 1000 {
+	w.armed++
+	if w.armed > 1000 {
 		d = w.length
 	}
 	return w.Clock.After(d, fire)

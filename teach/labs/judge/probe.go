@@ -153,7 +153,8 @@ func (c *probe) covers(r *request) bool {
 // askHeir gives a request to another copy, which has recovered from the durable record.
 func (c *probe) askHeir(m register.Message) *request {
 	heir := &probe{registers: c.registers, durable: c.durable, heir: true}
-	if heir.play([]register.Message{m}, nil); heir.panicked {
+	heir.play([]register.Message{m}, nil)
+	if heir.panicked {
 		return &request{}
 	}
 	return heir.requests[0]
@@ -224,7 +225,8 @@ func (c *probe) SSend(to process.ID, m register.Message) retransmit.Ticket {
 
 func (c *probe) Put(_ process.Space, _ uint64, record process.Record, done func()) {
 	c.inFlight = append(c.inFlight, func() {
-		if c.keep(record.(register.Copy)); done != nil {
+		c.keep(record.(register.Copy))
+		if done != nil {
 			done()
 		}
 	})

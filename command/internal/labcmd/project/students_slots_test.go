@@ -120,7 +120,8 @@ func (s *slots) receive(from int, m note) {
 }
 
 func (s *slots) inform(p, slot int) (knows bool) {
-	if knows = slot < len(s.log); knows {
+	knows = slot < len(s.log)
+	if knows {
 		s.send(p, note{Type: "Chosen", Entries: s.log[slot:]})
 	}
 	return knows
@@ -194,7 +195,8 @@ func (s *slots) accepted(from int, m note) {
 	} else if e := m.Entries[0]; s.on["learners"] {
 		voters := map[int]bool{from: true}
 		maps.Copy(voters, s.heard[e])
-		if s.heard[e] = voters; len(voters) >= s.majority {
+		s.heard[e] = voters
+		if len(voters) >= s.majority {
 			s.learn(m.Entries)
 		}
 	}

@@ -156,7 +156,10 @@ func (s *student) ring(name string) {
 			s.beat()
 		}
 		s.forward(s.mine)
-	} else if s.wait(); s.on["slots"] {
+		return
+	}
+	s.wait()
+	if s.on["slots"] {
 		s.campaign()
 	} else if s.role != leading {
 		s.campaign()

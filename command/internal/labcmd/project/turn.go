@@ -214,7 +214,8 @@ func (t *turn) route(c sim.Coming) bool {
 		return t.do(t.Aim(sim.ActLoss, c))
 	case !answer || t.deaf || t.echoes && t.copied[c.Message]:
 		link := sim.Link{From: c.From, To: c.To}
-		if t.kept[link]++; t.kept[link] > mostKept {
+		t.kept[link]++
+		if t.kept[link] > mostKept {
 			return t.do(t.Aim(sim.ActLoss, c))
 		}
 		return t.do(t.Aim(sim.ActHold, c))
