@@ -47,6 +47,11 @@
 //
 //	bound   as founded, with the founders in agreed.json
 //
+// Commit d5ff12a3 has written these, with log/token. Both continue a backup in the archive machines:
+//
+//	lineage   p4, which has replaced the founder, and knows the backup only from lineage.json
+//	claimed   p1 and p2 of summer, and its disks a to c with origin/; the founder p3 has never run
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

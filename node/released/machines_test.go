@@ -183,6 +183,29 @@ func TestMachines(t *testing.T) {
 	}
 }
 
+// restoredConfig is the configuration of a process that continues a backup of the archive machines.
+func restoredConfig(dir string, id process.ID, addresses map[process.ID]string) machine.Config {
+	return machine.Config{FirstVersion: 1, Version: 2, Node: node.Config{
+		Cluster: restoredName, Process: id, Dir: filepath.Join(dir, id.String()),
+		Peers: addresses, Logger: quiet(),
+	}}
+}
+
+// restoredOnDisks is restoredConfig with shared disks in dir.
+func restoredOnDisks(dir string, id process.ID, addresses map[process.ID]string) machine.Config {
+	config := restoredConfig(dir, id, addresses)
+	config.Node.Variant, config.Node.Disks = "summer", disks(dir)
+	return config
+}
+
+// beginOn gives a founder the backup of one kind of machine, from the archive machines.
+func beginOn(t *testing.T, config machine.Config, kind string) {
+	t.Helper()
+	backup, err := os.ReadFile(filepath.Join(released.Unpack(t, "machines"), kind, "backup"))
+	require.NoError(t, err)
+	require.NoError(t, machine.Begin(config, bytes.NewReader(backup)))
+}
+
 // engines starts p1 to p3 of the engine generalized.
 func engines(t *testing.T, dir string, retainBytes int64) (all []*commuting.Engine) {
 	t.Helper()

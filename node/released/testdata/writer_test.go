@@ -16,6 +16,7 @@ import (
 	"paxon/internal/smalldisk"
 	"paxon/machine"
 	"paxon/node"
+	shared "paxon/node/disks"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -167,4 +168,38 @@ func TestWriteReserve(t *testing.T) {
 		t.Log(err, n.Close())
 	}
 	require.FileExists(t, filepath.Join(c.Dir, "full.json"))
+}
+
+func TestWriteLineage(t *testing.T) {
+	ctx, dir, free := t.Context(), os.Getenv("INTO"), peers(t)
+	first := restoredConfig(t.TempDir(), 1, map[process.ID]string{1: free[1]})
+	beginOn(t, first, "plain")
+	founder := replicate(t, first, dir)
+	second := restoredConfig(dir, 4, map[process.ID]string{1: free[1], 4: free[2]})
+	second.Node.Join = true
+	newcomer := replicate(t, second, dir)
+
+	add := node.Edit{Add: []process.ID{4}, Addresses: map[process.ID]string{4: free[2]}}
+	_, err := founder.Node().Edit(ctx, add)
+	require.NoError(t, err)
+	_, err = newcomer.Do(ctx, []byte("restored"))
+	require.NoError(t, err)
+	_, err = newcomer.Node().Edit(ctx, node.Edit{Remove: []process.ID{1}})
+	require.NoError(t, err)
+	require.FileExists(t, filepath.Join(second.Node.Dir, "lineage.json"))
+}
+
+func TestWriteClaimed(t *testing.T) {
+	dir, addresses := os.Getenv("INTO"), peers(t)
+	require.NoError(t, shared.Format(restoredName, disks(dir)))
+	var all []*machine.Replica[noting]
+	for id := process.ID(1); id <= 2; id++ {
+		config := restoredOnDisks(dir, id, addresses)
+		beginOn(t, config, "plain")
+		all = append(all, replicate(t, config, dir))
+	}
+	_, err := all[0].Do(t.Context(), []byte("restored"))
+	require.NoError(t, err)
+	require.NoError(t, all[1].CatchUp(t.Context()))
+	require.DirExists(t, filepath.Join(dir, "a", "origin"))
 }
