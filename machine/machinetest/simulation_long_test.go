@@ -89,11 +89,14 @@ func TestUpgrade(t *testing.T) {
 
 func TestWordsSurviveAPowerFailure(t *testing.T) {
 	var replicas [4]*machine.Replica[words] // By process.
-	cluster := nodetest.New(t, nodetest.Config{Open: func(c node.Config) (_ *node.Node, err error) {
-		if replicas[c.Process], err = machine.Open(machine.Config{Node: c}, words{}); err != nil {
+	cluster := nodetest.New(t, nodetest.Config{Open: func(c node.Config) (*node.Node, error) {
+		replica, err := machine.Open(machine.Config{Node: c}, words{})
+		if err != nil {
 			return nil, err
 		}
-		return replicas[c.Process].Node(), nil
+		t.Cleanup(func() { _ = replica.Close() }) // After a crash, the error is nodetest.ErrKilled.
+		replicas[c.Process] = replica
+		return replica.Node(), nil
 	}})
 	_, err := replicas[1].Do(t.Context(), []byte("hello"))
 	require.NoError(t, err)

@@ -34,7 +34,8 @@ type Config struct {
 	// outside the directory Dir: faults then affect them as well.
 	Configure func(id process.ID, c *node.Config)
 	// Open starts a process, by default node.Open. A test of a machine calls machine.Open here, and returns
-	// the Node of the replica.
+	// the Node of the replica. The cluster closes only that Node, so Open also registers a t.Cleanup that
+	// closes the replica. Otherwise a slow Apply outlives the test, and a bubble of testing/synctest panics.
 	Open func(c node.Config) (*node.Node, error)
 	// OpenRegisters starts a process of CASPaxos, in place of Open and Started. The test keeps the result.
 	// The cluster then has all faults, and no Node, broadcast or leader.
