@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// For waits for a time, or until the context ends and gives its cause.
+// For waits for a time, or until the context ends and gives its Cause.
 func For(ctx context.Context, d time.Duration) error {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
@@ -13,6 +13,6 @@ func For(ctx context.Context, d time.Duration) error {
 	case <-timer.C:
 		return nil
 	case <-ctx.Done():
-		return context.Cause(ctx)
+		return Cause(ctx)
 	}
 }
