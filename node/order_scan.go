@@ -51,7 +51,7 @@ func (o *order) save(stored []byte) {
 		return
 	}
 	defer o.saving.Store(false)
-	fs, path := o.node.config.path(digestsName)
+	fs, path := o.node.home.path(digestsName)
 	if err := durable.Replace(fs, path, stored); err != nil {
 		o.node.log.WithError(err).Warn("the digests are not saved: the next start reads more of the history")
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -77,6 +78,16 @@ func readText(fs vfs.FS, path string) ([]byte, error) {
 	}
 	text, err := io.ReadAll(f)
 	return text, closeAfter(err, f)
+}
+
+// truncate cuts an existing file of the operating system. A vfs.FS cannot do that. But it opens the file for
+// writing first, so that the guard can refuse.
+func truncate(fs vfs.FS, path string, length int64) error {
+	f, err := fs.OpenReadWrite(path, category)
+	if err != nil {
+		return err
+	}
+	return closeAfter(os.Truncate(path, length), f)
 }
 
 // exists reports whether dir has a file of that name.

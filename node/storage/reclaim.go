@@ -3,7 +3,6 @@ package storage
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"slices"
 	"syscall"
 
@@ -177,7 +176,7 @@ func (l *forcedLog) trim(number uint32, length int64) error {
 	}
 	info, err := f.Stat()
 	if err == nil && info.Size() > length && f.Fd() != vfs.InvalidFd {
-		err = os.Truncate(path, length)
+		err = truncate(l.fs, path, length)
 	}
 	return closeAfter(err, f)
 }
