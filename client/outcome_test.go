@@ -264,6 +264,7 @@ func TestJoinedAttemptsAreCertainOnlyIfEachIs(t *testing.T) {
 		assert.True(t, client.MayBeDelivered(errors.Join(lost, err)), err)
 		nested := errors.Join(err, errors.Join(err, lost))
 		assert.True(t, client.MayBeDelivered(fmt.Errorf("paying: %w", nested)), err)
+		assert.False(t, client.MayBeDelivered(fmt.Errorf("%w: %w", errors.New("no payment"), err)), err)
 	}
 }
 
