@@ -303,6 +303,9 @@ linters:
         - pattern: ^rand\.(N|(Ui|I)nt.*|(Exp|Norm)?Float.*|Perm|Shuffle|Read|Seed)$
           pkg: ^math/rand(/v2)?$
           msg: randomness comes from process.Rand
+        - pattern: ^context\.Cause$
+          pkg: ^context$
+          msg: a caller's cause may be the error of another call, so take wait.Cause
         - pattern: ^(print|println)$
           msg: left from debugging
 
@@ -394,6 +397,13 @@ linters:
       - path-except: ^(process|retransmit|omega|leader|register|consensus|tob|seasons|sim)/
         linters: [forbidigo]
         text: comes from process
+      # Only the libraries report the outcome of a call to a program.
+      - path-except: ^(client|kv|machine|node)/
+        linters: [forbidigo]
+        text: take wait\.Cause
+      - path: _test\.go$
+        linters: [forbidigo]
+        text: take wait\.Cause
 
 formatters:
   enable: [gofumpt, goimports]

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/process"
@@ -27,7 +28,7 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 	}
 	for {
 		// A command shows that this replica knows the members, the agreed time and their clocks.
-		if _, err := h.do(ctx, entry{Entry: state.Rewind(time.Time{})}); !errors.Is(err, ErrTermEnded) {
+		if _, err := h.do(ctx, entry{Entry: state.Rewind(time.Time{})}); !isOutdated(ctx, err) {
 			return 0, err
 		}
 		var e state.Entry
@@ -51,7 +52,7 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 		case e.Kind == 0:
 			return 0, nil
 		}
-		if _, err := h.do(ctx, entry{Entry: e}); errors.Is(err, ErrTermEnded) {
+		if _, err := h.do(ctx, entry{Entry: e}); isOutdated(ctx, err) {
 			continue // Another stamp or rewind has come first.
 		} else if err != nil {
 			return 0, err
@@ -60,6 +61,11 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 		h.node.Log().WithField("by", by.Round(time.Second)).Warn("the agreed time was set back")
 		return by, nil
 	}
+}
+
+// isOutdated reports whether the applier has refused a rewind. The context of a job ends with the same error.
+func isOutdated(ctx context.Context, err error) bool {
+	return errors.Is(err, ErrTermEnded) && !wait.Ended(ctx, err)
 }
 
 // clocksCompared sends the commands that have waited for a comparison, and warns of a wrong time once in

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/kv/redis"
 )
 
@@ -99,7 +100,7 @@ func (t *transfer) Write(p []byte) (int, error) {
 	case t.parts <- slices.Clone(p):
 		return len(p), nil
 	case <-t.ctx.Done():
-		return 0, context.Cause(t.ctx)
+		return 0, wait.Cause(t.ctx)
 	}
 }
 
@@ -114,7 +115,9 @@ func (t *transfer) next(ctx context.Context) ([]string, error) {
 		return []string{"more", ""}, nil
 	case <-t.ctx.Done():
 	}
-	if err := context.Cause(t.ctx); err != io.EOF { //nolint:errorlint // An error that wraps it is no end.
+	err := context.Cause(t.ctx) //nolint:forbidigo // It is the result of this transfer, and no caller's.
+
+	if err != io.EOF { //nolint:errorlint // An error that wraps it is no end.
 		return nil, err
 	}
 	return []string{"end"}, nil

@@ -8,11 +8,12 @@ import (
 	"io"
 	"net"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 )
 
 // ErrGone matches the error of a Fetch whose peer does not have the image.
-var ErrGone = errors.New("the peer does not have the snapshot any more: ask for another one")
+var ErrGone = wait.Outcome("the peer does not have the snapshot any more: ask for another one")
 
 // partial is an image that is being fetched.
 type partial struct {

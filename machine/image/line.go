@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 )
 
@@ -80,7 +81,7 @@ func (s *Store) transfer(ctx context.Context, conn net.Conn, do func(context.Con
 	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	err := do(ctx)
 	if err != nil && ctx.Err() != nil {
-		return context.Cause(ctx)
+		return wait.Cause(ctx)
 	}
 	return err
 }

@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"time"
+
+	"paxon/internal/wait"
 )
 
 // paceStep is the time that one write of a pacer stands for, and the most lost time that it makes up for.
@@ -50,7 +52,7 @@ func (s *Store) sleep(d time.Duration) error {
 		case <-s.open.Done():
 		}
 	}
-	return context.Cause(s.open)
+	return wait.Cause(s.open)
 }
 
 // Until returns a writer that fails once a context has ended.
@@ -64,7 +66,7 @@ type writerUntil struct {
 // Write implements io.Writer.
 func (w writerUntil) Write(p []byte) (int, error) {
 	if w.ctx.Err() != nil {
-		return 0, context.Cause(w.ctx)
+		return 0, wait.Cause(w.ctx)
 	}
 	return w.to.Write(p)
 }
@@ -78,7 +80,7 @@ type readerUntil struct {
 // Read implements io.Reader.
 func (r readerUntil) Read(p []byte) (int, error) {
 	if r.ctx.Err() != nil {
-		return 0, context.Cause(r.ctx)
+		return 0, wait.Cause(r.ctx)
 	}
 	return r.from.Read(p)
 }

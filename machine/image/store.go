@@ -13,6 +13,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 	"paxon/register"
 )
@@ -22,6 +23,9 @@ const nameFormat = "%020d-%020d.image"
 
 // ErrClosed matches the errors of calls that Close has ended, or that came after it.
 var ErrClosed = errors.New("the store of snapshots is closed")
+
+// Damage is the verdict on one file, so a context must not pass it on to the reader of another.
+var _ = wait.AsOutcome(state.ErrDamaged)
 
 var errMissing = fmt.Errorf("%w or missing", state.ErrDamaged)
 

@@ -2,13 +2,13 @@ package image
 
 import (
 	"cmp"
-	"context"
 	"crypto/rand"
 	"fmt"
 	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/wait"
 	"paxon/node/durable"
 )
 
@@ -24,7 +24,7 @@ type temp struct {
 
 // newTemp makes a file. Its name is random, because a writer may outlive its Store.
 func (s *Store) newTemp() *temp {
-	t := &temp{store: s, path: s.path(rand.Text() + durable.TempSuffix), err: context.Cause(s.open)}
+	t := &temp{store: s, path: s.path(rand.Text() + durable.TempSuffix), err: wait.Cause(s.open)}
 	if t.err == nil {
 		t.file, t.err = s.fs.Create(t.path, vfs.WriteCategoryUnspecified)
 	}
@@ -34,7 +34,7 @@ func (s *Store) newTemp() *temp {
 // Write implements io.Writer, but may change p. It keeps few pages dirty: an fsync of the log may have to
 // wait for these.
 func (t *temp) Write(p []byte) (n int, err error) {
-	if t.err = cmp.Or(t.err, context.Cause(t.store.open)); t.err != nil {
+	if t.err = cmp.Or(t.err, wait.Cause(t.store.open)); t.err != nil {
 		return 0, t.err
 	}
 	n, t.err = t.file.Write(p)

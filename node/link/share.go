@@ -10,6 +10,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"paxon/internal/wait"
 )
 
 const (
@@ -131,7 +133,7 @@ func (l *side) Accept() (net.Conn, error) {
 	case conn := <-l.sorted:
 		return conn, nil
 	case <-l.ctx.Done():
-		return nil, context.Cause(l.ctx)
+		return nil, wait.Cause(l.ctx)
 	}
 }
 

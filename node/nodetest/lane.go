@@ -8,6 +8,8 @@ import (
 	"sync"
 	"syscall"
 	"time"
+
+	"paxon/internal/wait"
 )
 
 // lane carries the data from one process to another. Its lock guards the streams on it as well.
@@ -63,7 +65,7 @@ func (l *lane) await(step func(now time.Time) (done bool, until time.Time)) {
 func (l *lane) open(ctx context.Context) (err error) {
 	defer context.AfterFunc(ctx, func() { l.change(func() {}) })()
 	l.await(func(time.Time) (bool, time.Time) {
-		err = context.Cause(ctx)
+		err = wait.Cause(ctx)
 		return err != nil || !l.cut, time.Time{}
 	})
 	return err

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"paxon/internal/bandwidth"
+	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -100,7 +101,7 @@ func (e endpoint) Dial(ctx context.Context, at string) (net.Conn, error) {
 	case <-l.closed:
 		return nil, syscall.ECONNREFUSED
 	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+		return nil, wait.Cause(ctx)
 	}
 }
 

@@ -2,13 +2,13 @@ package nodetest
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"paxon/internal/logqueue"
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
@@ -73,7 +73,7 @@ func (c *Cluster) AwaitEnd(id process.ID) error {
 	select {
 	case <-now.node.Done():
 	case <-ctx.Done():
-		c.fatal(fmt.Errorf("%v has not ended: %w", id, context.Cause(ctx)))
+		c.fatal(fmt.Errorf("%v has not ended: %w", id, wait.Cause(ctx)))
 	}
 	c.settle()
 	return now.node.Err()

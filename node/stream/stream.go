@@ -68,7 +68,7 @@ func (s *Stream) Leader() process.ID { return process.ID(s.leader.Load()) }
 func (s *Stream) Done() <-chan struct{} { return s.stopped.Done() }
 
 // Err is nil while the process runs. Afterwards it is ErrClosed or a *table.CorruptError.
-func (s *Stream) Err() error { return context.Cause(s.stopped) }
+func (s *Stream) Err() error { return context.Cause(s.stopped) } //nolint:forbidigo // It is no caller's.
 
 // Close stops the process, and ends the broadcasts in flight. If it leads, another one takes over at once.
 func (s *Stream) Close() error { return s.release() }
