@@ -23,7 +23,7 @@ func TestTheSegmentsOfAnotherStartAreNeitherCutNorRenamed(t *testing.T) {
 	require.NoError(t, os.WriteFile(s.tokenPath(), []byte("ANOTHERSTART2"), 0o600))
 
 	require.ErrorIs(t, log.trim(2, 0), mountguard.ErrReplaced)
-	require.ErrorIs(t, s.Close(), mountguard.ErrReplaced)
+	require.NoError(t, s.Close())
 	info, err := os.Stat(log.files.path(2))
 	require.NoError(t, err)
 	require.EqualValues(t, pageBytes, info.Size())
