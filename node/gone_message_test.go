@@ -15,7 +15,7 @@ func TestTheMessageOfAGoneDirectoryGivesOneOrder(t *testing.T) {
 		finding, order, _ := strings.Cut(m.Node(1).Gone().Error(), "; ")
 		require.Contains(m.t, finding, "identity.json is missing")
 		const page = `"The directory is gone" in docs/recovery.md`
-		require.Equal(m.t, "do not restart the process before you have read "+page, order)
+		require.Equal(m.t, "do not restart or stop the process before you have read "+page, order)
 		m.must(os.Rename(m.away, m.dir))
 	})
 }
