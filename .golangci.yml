@@ -268,7 +268,9 @@ linters:
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
+            - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
             - "!${config-path}/internal/origin/*.go" # Keeps files, for node and machine.
+            - "!${config-path}/internal/outcomes/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
             - "!${config-path}/internal/ownership/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
