@@ -34,6 +34,7 @@ func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
 	w.watchTimer(c.host.id, d)
 	d = min(max(d, 0), longestTimer)
 	t := c.host.later(d, fire)
+	w.continueChain(t)
 	if a := w.events.agenda; a != nil {
 		a.timer(d, fire)
 	}
