@@ -150,6 +150,9 @@ func TestEachKindOfStepFindsAMistake(t *testing.T) {
 			require.Equal(t, tobtest.Long, failures[0].Layer)
 			require.Contains(t, failures[0].Replay, c.step)
 			require.ErrorContains(t, failures[0], c.hint)
+			if c.step == "links stay slow" {
+				require.NotContains(t, failures[0].Detail, "must be shorter")
+			}
 		})
 	}
 }
