@@ -141,6 +141,7 @@ linters:
           allow:
             - $gostd
             - paxon/internal/fixedrand$
+            - paxon/internal/logtail$
             - paxon/internal/traced$
             - paxon/process$
             - paxon/retransmit$
@@ -163,7 +164,9 @@ linters:
           allow:
             - $gostd
             - paxon/internal/caption$
+            - paxon/internal/hidden$
             - paxon/internal/ids$
+            - paxon/internal/logtail$
             - paxon/internal/report$
             - paxon/internal/scope$
             - paxon/internal/steward$

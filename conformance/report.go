@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 
+	"paxon/internal/hidden"
+	"paxon/internal/logtail"
 	"paxon/sim"
 )
 
@@ -15,7 +17,11 @@ type Report struct {
 	layer       string // That was begun last.
 	tried       int    // Runs of the layer.
 	over        bool   // The layer has found one of Assumptions.Until.
+	logged
 }
+
+// logged points to the last lines of seasons.Host.Log in the present run.
+type logged = logtail.Link
 
 // NewReport makes a report of what a suite finds under some assumptions.
 func NewReport(a Assumptions) *Report { return &Report{assumptions: a} }
@@ -23,6 +29,7 @@ func NewReport(a Assumptions) *Report { return &Report{assumptions: a} }
 // Begin begins a layer, and says whether the suite does it.
 func (r *Report) Begin(layer string) bool {
 	r.layer, r.tried, r.over = layer, 0, false
+	r.logged = logged{}
 	return r.assumptions.Does(layer)
 }
 
@@ -65,9 +72,15 @@ func (r *Report) Known(property, layer string) bool {
 // same layer before.
 func (r *Report) Add(f *Failure) {
 	r.Tried(1)
-	if f == nil || r.Known(f.Property, f.Layer) {
+	if f == nil {
+		r.logged = logged{}
 		return
 	}
+	if r.Known(f.Property, f.Layer) {
+		return
+	}
+	f.Detail += hidden.Get(r).Appendix()
+	r.logged = logged{}
 	if f.Tried == 0 {
 		f.Tried = r.tried
 	}

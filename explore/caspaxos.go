@@ -124,7 +124,7 @@ func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
 	}
 	host := seasons.Host{
 		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h, clock},
-		Rand: h.Rand(),
+		Rand: h.Rand(), Log: h.log, Options: seasons.DefaultOptions(),
 	}
 	part := over(base)(host, caspaxos.Options{Limits: limits}, caspaxos.Setting{
 		Initial: b.Initial, Rand: rand.New(always{}),

@@ -8,6 +8,9 @@ import (
 // Leader is weak leader election at one process.
 type Leader interface {
 	// Leader is the process that leads now, as far as this process knows. If there is none, ok is false.
+	//
+	// The broadcast sends to p without a look at ok. So an election has two duties. Without a leader it
+	// returns (0, false). A leader that it returns is one of Net.All, which changes with the members.
 	Leader() (p process.ID, ok bool)
 }
 

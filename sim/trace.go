@@ -52,7 +52,7 @@ func (t *Trace) Err() error { return t.err }
 //	write, written           Process, Message, Disk, Key; write has Text
 //	link                     From, To, Reason (broken, mended)
 //	broadcast, outcome       Process, Text
-//	fact                     Process, Text: see process.Fact
+//	fact                     Process, Text: see process.Fact; a line of seasons.Host.Log follows "logs "
 //	deliver                  Process, Instance, Text
 //	invoke, return           Process, Instance, Text
 //	leader                   Process, To (0 for none)

@@ -6,8 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"paxon/caspaxos"
 	"paxon/conformance"
+	"paxon/internal/layers"
+	"paxon/internal/logtail"
 	"paxon/internal/scope"
+	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -24,11 +28,20 @@ func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 // layer. It returns nil if all hold.
 func Check(f Factory, a conformance.Assumptions) error { return suite(f, a).Err() }
 
+// logged returns a factory whose failed runs show their last lines of Host.Log in a report.
+func logged(report *conformance.Report, f Factory) Factory {
+	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) Part {
+		logtail.Follow(report, &h)
+		return f(h, o, s)
+	}
+}
+
 func suite(f Factory, a conformance.Assumptions) *conformance.Report {
 	if a.Seeds == 0 {
 		a.Seeds = Seeds
 	}
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
+	f = logged(report, f)
 	if report.Begin(conformance.Script) {
 		for _, script := range scripts() {
 			if report.Over() {
@@ -45,8 +58,8 @@ func suite(f Factory, a conformance.Assumptions) *conformance.Report {
 		exhaustive(f, a, report)
 	}
 	if report.Begin(conformance.Seeds) {
-		for seed := uint64(0); seed < uint64(a.Seeds) && !report.Over(); seed++ {
-			o := Hunt(f, a, seed, nil)
+		for n := uint64(0); n < uint64(a.Seeds) && !report.Over(); n++ {
+			o := Hunt(f, a, a.FirstSeed+n, nil)
 			if len(o.Failures) == 0 {
 				report.Add(nil)
 			}

@@ -89,6 +89,7 @@ func newStage(f Factory, p plan, w *sim.World, random *rand.Rand, seed uint64) *
 
 func (s *stage) build(f Factory, h *sim.Host, seed uint64) sim.Actor {
 	offer := h.Offer()
+	offer.Options = seasons.DefaultOptions()
 	self := offer.Net.Self()
 	offer.Store = &storage{Store: offer.Store, stage: s, self: self}
 	offer.Net = links{offer.Net, s}

@@ -37,7 +37,8 @@ func Search(
 		return r, Exhaustive(Deterministic, plan, err.Error())
 	case r.Violation != nil:
 		replay := plan + ", schedule " + strings.Join(r.Schedule, "; ")
-		return r, Exhaustive(r.Violation.Property, replay, Detail(r.Violation))
+		detail := Detail(r.Violation) + loggedIn(c, r.Schedule).Appendix()
+		return r, Exhaustive(r.Violation.Property, replay, detail)
 	case r.Cut != "":
 		report.Note(fmt.Sprintf("exhaustive, %s: the search is not complete: cut at %s", plan, r.Cut))
 	}
@@ -46,12 +47,17 @@ func Search(
 
 // Run is the search of Search. Its error says that the parts cannot be searched.
 func Run(c explore.Config) (explore.Result, error) {
-	c.Workers, c.Model.FixedRand = 1, true
-	r, err := explore.Run(context.Background(), c)
+	r, err := explore.Run(context.Background(), repeatable(c))
 	if _, unsearchable := errors.AsType[*explore.UnsearchableError](err); err != nil && !unsearchable {
 		panic(fmt.Sprintf("suite: %v: expected bounds that can be searched", err))
 	}
 	return r, err
+}
+
+// repeatable is a search with one worker, and with fixed numbers for Host.Rand.
+func repeatable(c explore.Config) explore.Config {
+	c.Workers, c.Model.FixedRand = 1, true
+	return c
 }
 
 // Exhaustive is a failure of that layer.

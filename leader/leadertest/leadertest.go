@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/layers"
 	"paxon/leader"
 	"paxon/omega"
 	"paxon/omega/failover"
@@ -16,7 +17,7 @@ import (
 )
 
 // Factory makes the leader election of one incarnation of a process. It is called again after every
-// crash. The host has the process's Net, Clock and Incarnation, and o is its Ω.
+// crash. The host has the process's Net, Clock, Incarnation, Store, Log and Options, and o is its Ω.
 type Factory func(h seasons.Host, o omega.Part) leader.Leader
 
 // The names of the properties.
@@ -43,7 +44,7 @@ func Check(f Factory, a conformance.Assumptions) error { return check(f, a).Err(
 func check(f Factory, a conformance.Assumptions) *conformance.Report {
 	a = a.WithDefaults()
 	a.Needed = 0 // It is only for registers.
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
 	below := a
 	if slices.Contains(a.Until, Leadership) {
 		below.Until = append(slices.Clone(a.Until), omegatest.Leadership)
@@ -69,8 +70,10 @@ func elects(f Factory, a conformance.Assumptions) omegatest.Factory {
 			Increase: 10 * time.Millisecond, MaxTimeout: 300 * time.Millisecond,
 			Alone: a.Disks > 0, Lag: 16,
 		}
+		h.Options.Omega = c
 		if a.Failover == sim.AllSeeds {
 			c.Failover, c.Tick = omega.ByDoubt, time.Millisecond
+			h.Options.Omega = c
 			part := failover.New(net, h.Clock, h.Incarnation, c, hooks)
 			return quickElection{part, f(h, part)}
 		}

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"paxon/conformance"
+	"paxon/internal/layers"
+	"paxon/internal/logtail/follow"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/sim"
@@ -47,7 +49,8 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 	if len(a.Until) > 0 {
 		c.Until = func(v *sim.Violation) bool { return slices.Contains(a.Until, v.Property) }
 	}
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
+	c.Variant = follow.Variant(report, c.Variant)
 	if scriptable(c) && report.Begin(conformance.Script) {
 		for _, s := range scripts() {
 			if !report.Over() && (!s.edits || c.Edits > 0 && v.Fixed == "") {

@@ -8,6 +8,8 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/layers"
+	"paxon/internal/logtail"
 	"paxon/internal/suite"
 	"paxon/omega"
 	"paxon/process"
@@ -16,7 +18,8 @@ import (
 )
 
 // Factory makes the failure detector of one incarnation of a process. It is called again after every
-// crash. The host has the process's Net, Clock, Rand, Suspects and Incarnation.
+// crash. The host has the process's Net, Clock, Rand, Suspects, Incarnation, Store and Log, and the default
+// Options.
 type Factory func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part
 
 // The names of the properties.
@@ -41,22 +44,34 @@ const (
 // Run fails the test for each property that does not hold.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
-	check(f, a).Tell(t)
+	check(f, a, layers.NewReport).Tell(t)
 }
 
 // Check joins a *conformance.Failure for each property that does not hold, at most one for each
 // property and layer. It is nil if all hold.
-func Check(f Factory, a conformance.Assumptions) error { return check(f, a).Err() }
+func Check(f Factory, a conformance.Assumptions) error { return check(f, a, layers.NewReport).Err() }
 
-// Failures are those that Check joins, for suites that build on this one.
+// Failures are those that Check joins, for suites that build on this one. Such a suite may have layers of its
+// own, so an unknown layer is no failure here.
 func Failures(f Factory, a conformance.Assumptions) []*conformance.Failure {
-	return check(f, a).Failures()
+	return check(f, a, conformance.NewReport).Failures()
 }
 
-func check(f Factory, a conformance.Assumptions) *conformance.Report {
+// logged returns a factory whose failed runs show their last lines of Host.Log in a report.
+func logged(report *conformance.Report, f Factory) Factory {
+	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+		logtail.Follow(report, &h)
+		return f(h, net, hooks)
+	}
+}
+
+func check(
+	factory Factory, a conformance.Assumptions, newReport func(conformance.Assumptions) *conformance.Report,
+) *conformance.Report {
 	a = a.WithDefaults()
 	a.Needed = 0 // It is only for registers.
-	report := conformance.NewReport(a)
+	report := newReport(a)
+	f := logged(report, factory)
 	if report.Begin(conformance.Script) {
 		for _, s := range scripts(a) {
 			run := func() *conformance.Failure { return s.run(f, a) }
@@ -71,6 +86,8 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 			return storm(f, a, seed, trace)
 		})
 	})
+	again := func(a conformance.Assumptions) error { return Check(factory, a) }
+	layers.ReplayHygiene(report, a, again, conformance.Seeds)
 	return report
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/layers"
 	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/retransmit"
@@ -66,7 +67,7 @@ func Check(f Factory, a conformance.Assumptions) error { return check(f, a).Err(
 
 func check(f Factory, a conformance.Assumptions) *conformance.Report {
 	a = a.WithDefaults()
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
 	if report.Begin(conformance.Script) {
 		for _, s := range scripts(a) {
 			run := func() *conformance.Failure { return s.run(f, a) }
@@ -87,6 +88,8 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 				"which promises each incarnation a message at most once: drop copies by Packet.Seq"
 		}
 	}
+	again := func(a conformance.Assumptions) error { return Check(f, a) }
+	layers.ReplayHygiene(report, a, again, conformance.Seeds)
 	return report
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"paxon/conformance"
+	"paxon/internal/layers"
 	"paxon/kv"
 	"paxon/kv/ordered/internal/items"
 )
@@ -28,7 +29,7 @@ type Change func(Begin) Begin
 // Check does the layer Seeds. It joins a *conformance.Failure for each property that does not hold.
 func Check(change Change, a conformance.Assumptions) error {
 	a = a.WithDefaults()
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
 	if report.Begin(conformance.Seeds) {
 		for seed := a.FirstSeed; seed < a.FirstSeed+uint64(a.Seeds) && !report.Over(); seed++ {
 			f := hunt(change, a, seed)

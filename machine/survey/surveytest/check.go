@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"paxon/conformance"
+	"paxon/internal/layers"
+	"paxon/internal/logtail/follow"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -16,7 +18,8 @@ func Check(v seasons.Variant, a conformance.Assumptions) error {
 	if err := v.Check(a.Processes); err != nil {
 		return err
 	}
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
+	v = follow.Variant(report, v)
 	if report.Begin(conformance.Script) && a.Processes >= 3 {
 		for _, script := range scripts() {
 			if report.Over() || script.restarts && !v.Recovers {

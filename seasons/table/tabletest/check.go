@@ -1,6 +1,9 @@
 package tabletest
 
-import "paxon/conformance"
+import (
+	"paxon/conformance"
+	"paxon/internal/layers"
+)
 
 // Seeds is how many random runs Check does by default.
 const Seeds = 3000
@@ -29,7 +32,7 @@ func LargeScenes() []Scene {
 // Check checks the log with a change, and joins the failures. Of the assumptions it uses Layers, Until,
 // Tried, FirstSeed and Seeds. Schedules bounds the states of each scene.
 func Check(change Change, a conformance.Assumptions) error {
-	report := conformance.NewReport(a)
+	report := layers.NewReport(a)
 	if a.Seeds == 0 {
 		a.Seeds = Seeds
 	}

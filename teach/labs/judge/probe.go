@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"paxon/conformance"
+	"paxon/internal/logtail"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -71,10 +72,16 @@ func (c *probe) play(requests []register.Message, gaps []gap) {
 	}
 }
 
+// log is seasons.Host.Log.
+func (c *probe) log(format string, args ...any) {
+	c.events = append(c.events, logtail.Prefix+logtail.Line(format, args...))
+}
+
 func (c *probe) start() {
 	c.events = append(c.events, "New")
 	c.inFlight = nil
-	c.array = c.registers(seasons.Host{Store: c}, c, register.Config{Ahead: 1})
+	host := seasons.Host{Store: c, Log: c.log, Options: seasons.DefaultOptions()}
+	c.array = c.registers(host, c, register.Config{Ahead: 1})
 	c.endFsyncs()
 }
 

@@ -90,6 +90,7 @@ func Open(p Parts, self process.ID, file string, now time.Duration) (*Replica, e
 	}
 	r := &Replica{host: net, store: disk}
 	h := seasons.Host{Net: net, Incarnation: disk.incarnation, Clock: net, Store: disk}
+	h = seasons.Variant{Storage: seasons.Stable}.Needs(h)
 	r.links = retransmit.New(net, net, h.Incarnation, retransmit.Config{
 		Interval: 20 * time.Millisecond, MaxInterval: 20 * time.Millisecond, AckDelay: 5 * time.Millisecond,
 		Burst: 16, Window: math.MaxInt32,
