@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"paxon/internal/caption"
+	"paxon/internal/logtail"
 	"paxon/internal/traced"
 	"paxon/sim"
 )
@@ -134,6 +135,9 @@ func called(t traced.Text) string {
 func fact(t traced.Text) (predicate string, redundant bool) {
 	if step, is := strings.CutPrefix(t.Plain, sim.Operator); is {
 		return step, false
+	}
+	if strings.HasPrefix(t.Plain, logtail.Prefix) {
+		return t.Plain, false
 	}
 	if t.Name == "learns" && t.In == "" && t.Numbered && t.Value != "" { // It is a sim.Learns.
 		return "learns " + caption.Value(t.Value), false

@@ -2,6 +2,7 @@ package tell
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ import (
 type tale struct {
 	events     []sim.TraceEvent
 	operations []*operation // In the order of their beginnings.
+	looks      int          // Counts the steps of searches, so that a test can bound the work.
 }
 
 // operation is a propose, read, write or delivery. Its value is the result, or the argument of a write.
@@ -23,6 +25,21 @@ type operation struct {
 	traced.Text
 	begin, end int // Indices of events. They are equal unless the operation has returned.
 	process    process.ID
+}
+
+// use is a round that a process uses in an instance.
+type use struct {
+	process  process.ID
+	instance register.Instance
+	round    register.Round
+}
+
+func (o *operation) use() use { return use{o.process, o.Instance, o.Round} }
+
+// call pairs a return with its invocation.
+type call struct {
+	name string
+	use
 }
 
 // answer is an acknowledgement that an operation got from a copy.
@@ -33,6 +50,7 @@ type answer struct {
 
 func newTale(events []sim.TraceEvent) *tale {
 	t := &tale{events: events}
+	invoked := map[call]*operation{} // The last operation of each.
 	for at, e := range events {
 		c := traced.Parse(e.Text)
 		c.Instance = e.Instance
@@ -41,12 +59,11 @@ func newTale(events []sim.TraceEvent) *tale {
 			c = traced.Text{Name: "deliver", Instance: e.Instance, Value: e.Text, Committed: true}
 			fallthrough
 		case e.Event == "invoke" && c.IsCall():
-			t.operations = append(t.operations, &operation{c, at, at, e.Process})
+			o := &operation{c, at, at, e.Process}
+			t.operations = append(t.operations, o)
+			invoked[call{c.Name, o.use()}] = o
 		case e.Event == "return" && c.IsCall():
-			o := t.last(func(o *operation) bool {
-				return o.Name == c.Name && o.Round == c.Round &&
-					o.process == e.Process && o.Instance == e.Instance
-			})
+			o := invoked[call{c.Name, use{e.Process, e.Instance, c.Round}}]
 			if o != nil {
 				c.Value = cmp.Or(c.Value, o.Value)
 				o.Text, o.end = c, at
@@ -56,9 +73,38 @@ func newTale(events []sim.TraceEvent) *tale {
 	return t
 }
 
+// withLast yields each operation with the index of the last event of a kind that its process had before it.
+// The index is −1 if there is none. It reads the trace once, because a livelock has very many operations.
+func (t *tale) withLast(kind string) iter.Seq2[*operation, int] {
+	return func(yield func(*operation, int) bool) {
+		last, at := map[process.ID]int{}, 0
+		for _, o := range t.operations {
+			for ; at < o.begin; at++ {
+				if t.isOf(kind, at) {
+					last[t.events[at].Process] = at
+				}
+			}
+			found, has := last[o.process]
+			if !has {
+				found = -1
+			}
+			if !yield(o, found) {
+				return
+			}
+		}
+	}
+}
+
+// isOf says whether an event is of a kind.
+func (t *tale) isOf(kind string, at int) bool {
+	t.looks++
+	return t.events[at].Event == kind
+}
+
 // last finds the last operation with a property, and nil if there is none.
 func (t *tale) last(is func(o *operation) bool) *operation {
 	for _, o := range slices.Backward(t.operations) {
+		t.looks++
 		if is(o) {
 			return o
 		}
@@ -83,7 +129,7 @@ func lowest(a, b *operation) bool   { return a.Round.Less(b.Round) }
 // find is the index of the last event of a kind in [from, to) with a property, and −1 if there is none.
 func (t *tale) find(kind string, from, to int, is func(e sim.TraceEvent) bool) int {
 	for at := to - 1; at >= max(from, 0); at-- {
-		if t.events[at].Event == kind && is(t.events[at]) {
+		if t.isOf(kind, at) && is(t.events[at]) {
 			return at
 		}
 	}
@@ -99,7 +145,7 @@ func (t *tale) fact(l register.Instance, before int, is func(e sim.TraceEvent) b
 // crash is the index of the first crash of a process in [from, to), and −1 if there is none.
 func (t *tale) crash(p process.ID, from, to int) int {
 	for at := from; at < to; at++ {
-		if t.events[at].Event == "crash" && t.events[at].Process == p {
+		if t.isOf("crash", at) && t.events[at].Process == p {
 			return at
 		}
 	}
