@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -40,7 +41,8 @@ func script(all []listing) string {
 	return b.String()
 }
 
-// TestCompose carries out compose.md in an empty folder, as its reader does, and then parts.md.
+// TestCompose carries out compose.md in an empty folder, as its reader does, and then replace.md and
+// parts.md. They share one module, and so what it has compiled.
 func TestCompose(t *testing.T) {
 	page, err := os.ReadFile("compose.md")
 	require.NoError(t, err)
@@ -55,7 +57,9 @@ func TestCompose(t *testing.T) {
 		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:710%d", i+1), links[i])
 		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:720%d", i+1), api[i])
 	}
-	all := append(listings(text), listings(fileText(t, "parts.md"))...)
+	second := listings(fileText(t, "replace.md"))
+	recipes := listings(fileText(t, "parts.md"))
+	all := slices.Concat(listings(text), second, recipes)
 	require.NotEmpty(t, all)
 
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
