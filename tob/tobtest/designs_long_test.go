@@ -1,0 +1,147 @@
+//go:build long
+
+package tobtest_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/internal/sweep"
+	"paxon/omega"
+	"paxon/omega/omegatest"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/fall"
+	"paxon/seasons/spring"
+	"paxon/sim"
+	"paxon/tob/tobtest"
+	"paxon/tob/tobtest/broken"
+)
+
+// steadySeed is the first seed whose run is steady: see sim.Throughput.
+const steadySeed = 13
+
+func fallWith(t *testing.T, more ...seasons.Season) seasons.Variant {
+	t.Helper()
+	v, err := seasons.Compose(append([]seasons.Season{fall.Season()}, more...)...)
+	require.NoError(t, err)
+	return v
+}
+
+// productionTimes gives Ω the times of a real process.
+func productionTimes() seasons.Season {
+	return seasons.Season{Name: "production", Layer: 1, Apply: func(v seasons.Variant) seasons.Variant {
+		detector, times := v.Omega, seasons.DefaultOptions().Omega
+		v.Omega = func(
+			h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+		) omega.Part {
+			c.Interval, c.Timeout = times.Interval, times.Timeout
+			c.Increase, c.MaxTimeout = times.Increase, times.MaxTimeout
+			return detector(h, net, c, hooks)
+		}
+		return v
+	}}
+}
+
+func checkLayer(v seasons.Variant, layer string) error {
+	a := tobtest.Assumed(v, 3)
+	a.Layers = []string{layer}
+	return tobtest.Check(func() seasons.Variant { return v }, a)
+}
+
+// These designs are correct. If a stricter check fails one of them, suspect the check.
+func TestPublishedDesignsPass(t *testing.T) {
+	for name, v := range map[string]seasons.Variant{
+		"Raft's election":          fallWith(t, electing(newRaft)),
+		"a lease of 1 s":           fallWith(t, leasing(time.Second)),
+		"Ω with production times":  fallWith(t, spring.Season(), productionTimes()),
+		"a sequencer that lingers": fallWith(t, spring.Season(), lingering(1, 5*time.Millisecond)),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			a := tobtest.Assumed(v, 3)
+			a.Seeds = sweep.Size(35, 1000)
+			tobtest.Run(t, func() seasons.Variant { return v }, a)
+		})
+	}
+}
+
+func TestBandwidthIsJudgedOnlyAfterATimelyElection(t *testing.T) {
+	timely := sim.Run(sim.UsualConfig(fallWith(t), 3), steadySeed, nil)
+	require.Contains(t, timely.Checked, "BW1, BW2")
+
+	late := sim.Run(sim.UsualConfig(fallWith(t, electing(newRaft)), 3), steadySeed, nil)
+	require.Nil(t, late.Violation)
+	require.NotContains(t, late.Checked, "BW")
+}
+
+func TestAHealthyQuorumIsJudgedOnlyAfterATimelyElection(t *testing.T) {
+	const unevenSeed = 377
+	timely := sim.Run(sim.UsualConfig(fallWith(t, spring.Season()), 3), unevenSeed, nil)
+	require.Contains(t, timely.Checked, "HQ1")
+
+	late := sim.Run(sim.UsualConfig(fallWith(t, spring.Season(), productionTimes()), 3), unevenSeed, nil)
+	require.Nil(t, late.Violation)
+	require.NotContains(t, late.Checked, "HQ1")
+}
+
+func TestASequencerMayNeedMoreTimersThanTheSearchFires(t *testing.T) {
+	require.NoError(t, checkLayer(fallWith(t, lingering(5, time.Millisecond)), conformance.Exhaustive))
+}
+
+func TestTimersExcuseNoPartThatDeliversNothing(t *testing.T) {
+	for name, v := range map[string]seasons.Variant{
+		"mute":              broken.Mute(seasons.Paxos()),
+		"mute with a timer": broken.Mute(fallWith(t, lingering(1, time.Millisecond))),
+		"lingers an hour":   fallWith(t, lingering(1, time.Hour)),
+	} {
+		require.ErrorContains(t, checkLayer(v, conformance.Exhaustive), tobtest.NonTriviality, name)
+	}
+}
+
+func TestALongLeaseIsToldToBeShorter(t *testing.T) {
+	v := fallWith(t, leasing(15*time.Second))
+	require.ErrorContains(t, checkLayer(v, tobtest.Long), "a lease or a time-out must be shorter")
+}
+
+// answering is a detector that answers each heartbeat with its own last one, and so answers each answer.
+type answering struct {
+	omega.Part
+	process.Net[omega.Heartbeat]
+	last *omega.Heartbeat
+}
+
+func newAnswering(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	a := &answering{Net: net}
+	a.Part = seasons.Paxos().Omega(h, a, seasons.DefaultOptions().Omega, hooks)
+	return a
+}
+
+func (a *answering) Send(to process.ID, h omega.Heartbeat) {
+	a.last = &h
+	a.Net.Send(to, h)
+}
+
+func (a *answering) Receive(from process.ID, h omega.Heartbeat) {
+	a.Part.Receive(from, h)
+	if a.last != nil {
+		a.Send(from, *a.last)
+	}
+}
+
+func TestADetectorThatAnswersEachAnswerIsToldSo(t *testing.T) {
+	const hint = "look for an answer that is answered"
+	a := conformance.CrashRecovery()
+	a.Layers, a.FirstSeed, a.Seeds = []string{conformance.Seeds}, 1, 1
+	require.ErrorContains(t, omegatest.Check(newAnswering, a), hint)
+
+	v := seasons.Paxos()
+	v.Omega = func(h seasons.Host, n process.Net[omega.Heartbeat], _ omega.Config, k omega.Hooks) omega.Part {
+		return newAnswering(h, n, k)
+	}
+	a.FirstSeed = 4 // Seed 1 has failover, and FO1 would fail first.
+	require.ErrorContains(t, tobtest.Check(func() seasons.Variant { return v }, a), hint)
+}
