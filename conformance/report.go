@@ -3,9 +3,11 @@ package conformance
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"paxon/internal/hidden"
 	"paxon/internal/logtail"
+	"paxon/internal/strict"
 	"paxon/sim"
 )
 
@@ -16,7 +18,7 @@ type Report struct {
 	notes       []string
 	layer       string // That was begun last.
 	tried       int    // Runs of the layer.
-	over        bool   // The layer has found one of Assumptions.Until.
+	over        bool   // The layer has found one of Assumptions.Until, or messages that multiply.
 	logged
 }
 
@@ -75,6 +77,9 @@ func (r *Report) Add(f *Failure) {
 	if f == nil {
 		r.logged = logged{}
 		return
+	}
+	if strings.Contains(f.Detail, strict.Multiply) {
+		r.over = true
 	}
 	if r.Known(f.Property, f.Layer) {
 		return

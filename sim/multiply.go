@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 
+	"paxon/internal/strict"
 	"paxon/process"
 )
 
@@ -27,7 +28,7 @@ func (w *World) watchSend(p process.ID, m process.Message) (hops int32) {
 	hops = w.hops + 1
 	carried := int(hops) * (w.events.packets / links)
 	if hops > freeHops && carried > mostCarried {
-		panic(fmt.Sprintf("messages multiply at %v: %v sends a %T after a chain of %d answers, while %d "+
+		panic(fmt.Sprintf(strict.Multiply+" at %v: %v sends a %T after a chain of %d answers, while %d "+
 			"packets are in flight: expected each exchange to end: look for an answer that is answered, "+
 			"or for a message that starts one more periodic timer", w.now, p, m, w.hops, w.events.packets))
 	}

@@ -57,12 +57,12 @@ func exhaustive(f Factory, a conformance.Assumptions, report *conformance.Report
 	}
 	for i, of := range plans(a) {
 		if !report.Over() {
-			of.search(f, report, fmt.Sprintf("plan %d", i+1))
+			of.search(f, a, report, fmt.Sprintf("plan %d", i+1))
 		}
 	}
 }
 
-func (of plan) search(f Factory, report *conformance.Report, name string) {
+func (of plan) search(f Factory, a conformance.Assumptions, report *conformance.Report, name string) {
 	seen := map[string]bool{}
 	r, failure := suite.Search(report, name, explore.Config{
 		Model: of.model(f, seen), Reductions: explore.AllReductions(), States: states,
@@ -71,17 +71,30 @@ func (of plan) search(f Factory, report *conformance.Report, name string) {
 		return
 	}
 	for _, demanded := range of.demands {
-		if !seen[demanded] {
-			event := map[string]string{
-				Delivery:      "a message is sent again",
-				Bounded:       "a received message stops waiting",
-				NonTriviality: "p2 receives a plain send",
-				Restarted:     "restarted is called",
-			}[demanded]
-			detail := fmt.Sprintf("this never happens in %d states: %s", r.States, event)
+		if seen[demanded] {
+			continue
+		}
+		event := map[string]string{
+			Delivery:      "a message is sent again",
+			Bounded:       "a received message stops waiting",
+			NonTriviality: "p2 receives a plain send",
+			Restarted:     "restarted is called",
+		}[demanded]
+		detail := fmt.Sprintf("this never happens in %d states: %s", r.States, event)
+		if worksInTime(f, a) {
+			const note = "exhaustive, %s: the search is not complete: timers fire only %d times, and %s"
+			report.Note(fmt.Sprintf(note, name, of.fires, detail))
+		} else {
 			report.Add(suite.Exhaustive(demanded, name, detail))
 		}
 	}
+}
+
+// worksInTime reports whether the links pass all scripts. Those make the same demands, and fire each timer.
+func worksInTime(f Factory, a conformance.Assumptions) bool {
+	a.Layers = []string{conformance.Script}
+	a.Tried = nil
+	return Check(f, a) == nil
 }
 
 // model is the model of a search. It notes in seen which of the demands some run has met.
