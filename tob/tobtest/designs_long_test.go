@@ -10,6 +10,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/internal/sweep"
+	"paxon/leader"
 	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/process"
@@ -17,6 +18,7 @@ import (
 	"paxon/seasons/fall"
 	"paxon/seasons/spring"
 	"paxon/sim"
+	"paxon/sim/flawed"
 	"paxon/tob/tobtest"
 	"paxon/tob/tobtest/broken"
 )
@@ -78,14 +80,43 @@ func TestBandwidthIsJudgedOnlyAfterATimelyElection(t *testing.T) {
 	require.NotContains(t, late.Checked, "BW")
 }
 
-func TestAHealthyQuorumIsJudgedOnlyAfterATimelyElection(t *testing.T) {
+func TestTheBoundsOfAHealthyQuorumFitASlowDetector(t *testing.T) {
 	const unevenSeed = 377
-	timely := sim.Run(sim.UsualConfig(fallWith(t, spring.Season()), 3), unevenSeed, nil)
-	require.Contains(t, timely.Checked, "HQ1")
-
 	late := sim.Run(sim.UsualConfig(fallWith(t, spring.Season(), productionTimes()), 3), unevenSeed, nil)
 	require.Nil(t, late.Violation)
-	require.NotContains(t, late.Checked, "HQ1")
+	require.Contains(t, late.Checked, "HQ1")
+}
+
+// lateElection has no leader until it has begun.
+type lateElection struct {
+	inner leader.Leader
+	begun bool
+}
+
+func (l *lateElection) Leader() (process.ID, bool) {
+	if !l.begun {
+		return 0, false
+	}
+	return l.inner.Leader()
+}
+
+func TestALateFirstElectionExcusesNoLaggingLeader(t *testing.T) {
+	flaw, err := flawed.ByName("broken/counts-instances")
+	require.NoError(t, err)
+	v := flaw.Variant
+	v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
+		l := &lateElection{inner: flaw.Variant.Leader(h, o), begun: h.Incarnation > 1}
+		h.Clock.After(65*time.Millisecond, func() { l.begun = true })
+		return l
+	}
+	c := sim.DefaultConfig(v, 3)
+	flaw.Narrow(&c)
+	var violation *sim.Violation
+	for seed := uint64(0); seed < 200 && violation == nil; seed++ {
+		violation = sim.Run(c, seed, nil).Violation
+	}
+	require.NotNil(t, violation)
+	require.Equal(t, sim.HealthyQuorum, violation.Property)
 }
 
 func TestASequencerMayNeedMoreTimersThanTheSearchFires(t *testing.T) {
