@@ -1,20 +1,27 @@
 package conformance
 
 import (
-	"bytes"
 	"fmt"
+	"slices"
+	"strings"
 
+	"paxon/internal/logtail"
 	"paxon/sim"
 )
 
 // Twice does the run of a seed twice. If the traces differ, it returns a failure of the property, in the
 // layer Hygiene; otherwise nil.
 func Twice(property string, seed uint64, run func(seed uint64, trace *sim.Trace)) *Failure {
-	var traces [2]bytes.Buffer
+	var traces [2][]sim.TraceEvent
 	for i := range traces {
-		run(seed, sim.NewTrace(&traces[i]))
+		run(seed, sim.TraceTo(func(e sim.TraceEvent) {
+			logged := e.Event == "fact" && strings.HasPrefix(e.Text, logtail.Prefix)
+			if !logged { // A line of Host.Log changes no run, so it may have a pointer.
+				traces[i] = append(traces[i], e)
+			}
+		}))
 	}
-	if bytes.Equal(traces[0].Bytes(), traces[1].Bytes()) {
+	if slices.Equal(traces[0], traces[1]) {
 		return nil
 	}
 	return &Failure{

@@ -15,6 +15,9 @@ import (
 	"paxon/machine/machinetest/rig"
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
+	"paxon/register"
+	"paxon/register/registertest"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/chain"
 	"paxon/sim"
@@ -90,4 +93,22 @@ func TestChainLogsNothingIntoATrace(t *testing.T) {
 	assert.Nil(t, sim.Run(sim.DefaultConfig(v, 3), 0, trace).Violation)
 	_, violation := surveytest.Random(survey.With(v), 3, 0, trace)
 	assert.Nil(t, violation)
+}
+
+func TestALoggedLineMayDifferBetweenTwoRuns(t *testing.T) {
+	lines := 0
+	logUnique := func(h seasons.Host) {
+		lines++
+		h.Log("line %d", lines)
+	}
+	a := conformance.CrashRecovery()
+	a.Layers = []string{conformance.Hygiene}
+	require.NoError(t, leadertest.CheckVariant(using(logUnique), a))
+	require.Positive(t, lines)
+
+	registers := func(h seasons.Host, n retransmit.Net[register.Message], c register.Config) register.Array {
+		logUnique(h)
+		return seasons.Paxos().Registers(h, n, c)
+	}
+	require.NoError(t, registertest.Check(registers, a))
 }
