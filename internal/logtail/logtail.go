@@ -62,3 +62,20 @@ func Follow(report, host hidden.Holder[*Tail]) {
 		hidden.Set(report, tail)
 	}
 }
+
+// Hook is the field of a seasons.Variant that gets each host of that variant. A suite cannot wrap a
+// constructor instead, because that would turn off the variant's quorum reads.
+type Hook = hidden.Field[func(*Tail)]
+
+// FollowVariant is Follow for each later host of a variant.
+func FollowVariant(report hidden.Holder[*Tail], variant hidden.Holder[func(*Tail)]) {
+	hidden.Set(variant, func(tail *Tail) { hidden.Set(report, tail) })
+}
+
+// Tell gives the tail of a host to the suite that follows its variant, if there are both.
+func Tell(variant hidden.Holder[func(*Tail)], host hidden.Holder[*Tail]) {
+	follow, tail := hidden.Get(variant), hidden.Get(host)
+	if follow != nil && tail != nil {
+		follow(tail)
+	}
+}

@@ -8,7 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/internal/layers"
-	"paxon/internal/logtail/follow"
+	"paxon/internal/logtail"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/sim"
@@ -50,7 +50,7 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 		c.Until = func(v *sim.Violation) bool { return slices.Contains(a.Until, v.Property) }
 	}
 	report := layers.NewReport(a)
-	c.Variant = follow.Variant(report, c.Variant)
+	logtail.FollowVariant(report, &c.Variant)
 	if scriptable(c) && report.Begin(conformance.Script) {
 		for _, s := range scripts() {
 			if !report.Over() && (!s.edits || c.Edits > 0 && v.Fixed == "") {

@@ -5,7 +5,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/internal/layers"
-	"paxon/internal/logtail/follow"
+	"paxon/internal/logtail"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -19,7 +19,7 @@ func Check(v seasons.Variant, a conformance.Assumptions) error {
 		return err
 	}
 	report := layers.NewReport(a)
-	v = follow.Variant(report, v)
+	logtail.FollowVariant(report, &v)
 	if report.Begin(conformance.Script) && a.Processes >= 3 {
 		for _, script := range scripts() {
 			if report.Over() || script.restarts && !v.Recovers {
