@@ -109,7 +109,9 @@ func readAnswer(answer string) (u sim.Subject, s sim.Schedule, err error) {
 			len(answer), mostAnswerBytes)
 	}
 	var link teach.Link
-	if strings.HasPrefix(strings.TrimSpace(answer), "{") {
+	text := strings.TrimSpace(answer)
+	isJSON := strings.HasPrefix(text, "{") && !strings.HasPrefix(text, `{\rtf`)
+	if isJSON {
 		link.Schedule, err = sim.ReadSchedule(strings.NewReader(answer))
 	} else {
 		link, err = teach.ParseLink(answer)
