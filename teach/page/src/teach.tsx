@@ -138,7 +138,10 @@ export function Teach() {
   const lecture = content.lectures?.find((l) => (l.name ?? "") === fields.get("lecture"));
   const n = Number(fields.get("part")) - 1;
   const part = lecture?.parts[n];
-  if (lecture && part?.slides) return <Present key={n} lecture={lecture} n={n} title={titleOf(part) ?? ""} />;
+  if (lecture && part?.slides) {
+    const atEnd = fields.get("slide") === "last";
+    return <Present key={n} lecture={lecture} n={n} title={titleOf(part) ?? ""} atEnd={atEnd} />;
+  }
   return (
     <div class="door teach">
       {content.papers && (
