@@ -26,7 +26,7 @@ var (
 	smallPhone = screen{390, 664, true}
 )
 
-// chapter is what the tests need of a chapter of "Paxos in 15 minutes".
+// chapter is what the tests need of a chapter of "Paxos step by step".
 type chapter struct {
 	Name, Title      string
 	Solution         []struct{ Text, Moves string }

@@ -1,4 +1,4 @@
-// Package chapters is "Paxos in 15 minutes" without its browser. In each chapter a student breaks a simpler
+// Package chapters is "Paxos step by step" without its browser. In each chapter a student breaks a simpler
 // protocol, and earns the one rule that mends it.
 //
 //	Uses      register, consensus and seasons for the parts; sim for hosts, disks and checkers; teach/scene

@@ -58,8 +58,8 @@ func noPrepare() Chapter {
 		Name: "no-prepare", Title: "Skip the Prepare?",
 		protocol: slowly(false), mend: slowly(true), may: crashLeader | loseMessages,
 		Setting: "A *round trip* is a request and its answer, and each slot takes two. But a leader has no " +
-			"rival. So here it keeps one ballot for all slots, and sends *only Accept*. You now deliver " +
-			"Ann's message Chosen too, which tells Bob what is chosen.",
+			"rival. So here it keeps one ballot for all slots, and sends *only Accept*. You now also " +
+			"pass on Ann's message Chosen, which tells Bob what is chosen.",
 		Task:  "Make the logs of Ann and Bob differ. Tap Ann to crash her.",
 		goals: []goal{annDecides(), bobDiffers()},
 		Hints: []string{

@@ -1,4 +1,4 @@
-// Chapters is the small WebAssembly program of the teaching page. It runs only "Paxos in 15 minutes", so
+// Chapters is the small WebAssembly program of the teaching page. It runs only "Paxos step by step", so
 // that the first visit need not load the whole family.
 package main
 

@@ -1,4 +1,4 @@
-// The door Learn: "Paxos in 15 minutes". Its first screen needs no engine.
+// The door Learn: "Paxos step by step". Its first screen needs no engine.
 
 import { useEffect, useState } from "preact/hooks";
 import { followed } from "../doors";
@@ -22,7 +22,7 @@ function Welcome({ unknown }: { unknown: string }) {
   return (
     <div class="learn welcome">
       <div class="lead">
-        <p class="eyebrow">Paxos in 15 minutes</p>
+        <p class="eyebrow">Paxos step by step</p>
         <h2>How can servers agree on one value, when messages are late and servers crash?</h2>
       </div>
       <div class="show">

@@ -32,7 +32,7 @@ export function Contents({ caption, current }: { caption: (chapter: Chapter) => 
 }
 
 function Progress({ chapter }: { chapter: Chapter }) {
-  const list = () => show("Paxos in 15 minutes", <Contents caption={(c) => c.title} current={chapter} />);
+  const list = () => show("Paxos step by step", <Contents caption={(c) => c.title} current={chapter} />);
   return (
     <div class="progress">
       <Button class="quiet" aria-haspopup="dialog" onClick={list}>
