@@ -65,7 +65,8 @@ func signedRankCut(n int) (cut int, missed float64) {
 // Differs reports whether the ratio differs from 1 beyond chance. With too few rounds it never does.
 func (i Interval) Differs() bool { return i.Level > 0 && (i.Low > 1 || i.High < 1) }
 
-// String returns the estimate and the interval. A star says that they show no difference beyond chance.
+// String returns the estimate and the interval. A star says that they show no difference beyond chance, or
+// that the rounds are too few.
 func (i Interval) String() string {
 	text := fmt.Sprintf("%.2f (%.2f to %.2f)", i.Estimate, i.Low, i.High)
 	if !i.Differs() {

@@ -111,6 +111,6 @@ func TestTheLimitOfAPageIsPrintedOnce(t *testing.T) {
 	for _, size := range []int{16, page} {
 		r := sampleReport()
 		r.Points[1].Size = size
-		require.Equal(t, 1, strings.Count(r.limitsTable(), "forced write of 4 KiB"), "size %d", size)
+		require.Equal(t, 1, strings.Count(r.limitsTable(0), "forced write of 4 KiB"), "size %d", size)
 	}
 }

@@ -102,5 +102,5 @@ func TestAVariantWithoutStorageHasRatios(t *testing.T) {
 		r.Points = append(r.Points, Point{Setting: s.withDefaults(nil), Repetitions: one})
 	}
 	require.Len(t, r.Ratios(), 1)
-	require.Contains(t, r.ratiosTable(), "none, against on")
+	require.Contains(t, r.ratiosTable(0), "none, against on")
 }

@@ -27,7 +27,7 @@ func TestRunWithCrash(t *testing.T) {
 	require.GreaterOrEqual(t, len(got.Timeline), 8)
 	require.Positive(t, got.Timeline[0].PerSecond)
 	require.GreaterOrEqual(t, got.P50, 2e-3, "a round trip between the leader and a follower")
-	require.Contains(t, r.crashTable(), got.Crash.Process.String())
+	require.Contains(t, r.crashTable(0), got.Crash.Process.String())
 }
 
 // TestRunOfMessages measures a number of messages, and how long the processes take to open again.

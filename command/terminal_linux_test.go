@@ -5,13 +5,17 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sys/unix"
 
 	"paxon/client/clienttest"
 )
+
+const terminalColumns = 80
 
 // onTerminal runs the program with a new pseudo terminal as its standard output, and returns what that shows.
 func onTerminal(t *testing.T, args ...string) string {
@@ -24,6 +28,8 @@ func onTerminal(t *testing.T, args ...string) string {
 	require.NoError(t, err)
 	inner, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_RDWR|unix.O_NOCTTY, 0)
 	require.NoError(t, err)
+	size := unix.Winsize{Row: 24, Col: terminalColumns}
+	require.NoError(t, unix.IoctlSetWinsize(int(inner.Fd()), unix.TIOCSWINSZ, &size))
 	c := exec.CommandContext(t.Context(), program, args...)
 	c.Stdout = inner
 	require.NoError(t, c.Run())
@@ -41,4 +47,13 @@ func TestAPayloadCommandsNoTerminal(t *testing.T) {
 	require.Equal(t, "Zoë�]0;title�\r\n", onTerminal(t, "tail", "--no-follow", "--to", to))
 	require.Equal(t, payload+"\n", paxon(t, "", "tail", "--no-follow", "--to", to).stdout)
 	require.NotContains(t, paxon(t, "", "draw", payload).stderr, "\x1b", "an error quotes the name")
+}
+
+func TestTheReportOfAClusterFitsItsTerminal(t *testing.T) {
+	shown := onTerminal(t, "cluster", "--out", t.TempDir(), "doc.go")
+	report, _, _ := strings.Cut(shown, "sequences:")
+	require.Regexp(t, `p3 +\d+ +[0-9a-f]{12}… `, report)
+	for line := range strings.SplitSeq(report, "\r\n") {
+		require.LessOrEqual(t, utf8.RuneCountInString(line), terminalColumns, report)
+	}
 }

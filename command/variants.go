@@ -185,7 +185,7 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 		t.Add(v.title(), v.Grade, inLines(v.Leader.Decision), delivery, v.Another.Messages, v.Another.Forced)
 	}
 	_, err := fmt.Fprintf(w, "%s\nA delay is one message delay. The flag --assumptions shows what each "+
-		"variant assumes.\n", t)
+		"variant assumes.\n", t.For(w))
 	return err
 }
 
@@ -198,7 +198,7 @@ func printAssumptions(w io.Writer, variants []jsonVariant) error {
 		t.Rule()
 		t.Add(v.title(), strings.Join(v.Assumes, ";\n"))
 	}
-	_, err := fmt.Fprintln(w, t.String())
+	_, err := fmt.Fprintln(w, t.For(w))
 	return err
 }
 

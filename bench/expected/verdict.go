@@ -72,6 +72,7 @@ func equal(a, b []float64) bool {
 func Print(w io.Writer, all []Verdict) error {
 	const widest = 44
 	t := grid.Verbatim("", "claim", "expected", "came", "ok")
+	t.Keys(2)
 	t.Wrap(widest, 1, 2, 3)
 	var reasons strings.Builder
 	for i, v := range all {
@@ -88,6 +89,6 @@ func Print(w io.Writer, all []Verdict) error {
 		}
 		t.Add(v.Of, v.Claim, v.Expected, v.Came, ok)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), reasons.String())
+	_, err := fmt.Fprintf(w, "%s\n%s", t.For(w), reasons.String())
 	return err
 }

@@ -96,7 +96,7 @@ func (c Chart) Text(w io.Writer) error {
 		}
 		t.Add(row...)
 	}
-	_, err := fmt.Fprintf(w, "%s: %s, in %s\n%s\n%s\n\n", c.Name, c.Title, c.Y.Label, t.String(),
+	_, err := fmt.Fprintf(w, "%s: %s, in %s\n%s\n%s\n\n", c.Name, c.Title, c.Y.Label, t.For(w),
 		c.Conditions)
 	return err
 }

@@ -146,17 +146,18 @@ func runLinks(c *cobra.Command, config bench.Config, rate bandwidth.Rate, proces
 		return err
 	}
 	table, picture := showLinks(report.Points, who, rate)
-	table += "\n" + report.Conditions.Caption(config.Settings[0].Fsync)
-	if _, err := fmt.Fprintln(c.OutOrStdout(), table); err != nil || dir == "" {
+	text := table.For(c.OutOrStdout()) + "\n" + report.Conditions.Caption(config.Settings[0].Fsync)
+	if _, err := fmt.Fprintln(c.OutOrStdout(), text); err != nil || dir == "" {
 		return err
 	}
 	return plot.Style{}.Save(dir, "full-links", picture)
 }
 
 // showLinks has a line for each contestant, and a dashed one for each bound.
-func showLinks(points []bench.Point, who []int, rate bandwidth.Rate) (string, plot.Picture) {
+func showLinks(points []bench.Point, who []int, rate bandwidth.Rate) (*grid.Table, plot.Picture) {
 	t := grid.Verbatim("system", "processes", "MB/s", "bound, MB/s", "of the bound",
 		"bytes on the busiest link for a delivered byte", "changes of leader")
+	t.Keys(2)
 	p := plot.Picture{
 		Title: "Throughput on full links",
 		Conditions: fmt.Sprintf("uplinks and downlinks of %v, messages of 4 KiB, fsync on; "+
@@ -191,5 +192,5 @@ func showLinks(points []bench.Point, who []int, rate bandwidth.Rate) (string, pl
 			p.X.Ticks = append(p.X.Ticks, n)
 		}
 	}
-	return t.String(), p
+	return t, p
 }

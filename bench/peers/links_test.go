@@ -21,10 +21,10 @@ func TestShowLinks(t *testing.T) {
 		}), append(who, i)
 	}
 	table, picture := showLinks(points, who, 80*bandwidth.Mbit)
-	require.Regexp(t, `mencius[ │]+5[ │]+1.50[ │]+12.50[ │]+0.12[ │]+4.00[ │]+7`, table)
-	require.Regexp(t, `chain\S*[ │]+5[ │]+1.50[ │]+10.00[ │]+0.15`, table)
-	require.Regexp(t, `hashicorp/raft[ │]+5[ │]+1.50[ │]+2.50[ │]+0.60`, table)
-	require.Regexp(t, `coded=3\S*[ │]+5[ │]+1.50[ │]+1.88[ │]+0.80`, table)
+	require.Regexp(t, `mencius[ │]+5[ │]+1.50[ │]+12.50[ │]+0.12[ │]+4.00[ │]+7`, table.String())
+	require.Regexp(t, `chain\S*[ │]+5[ │]+1.50[ │]+10.00[ │]+0.15`, table.String())
+	require.Regexp(t, `hashicorp/raft[ │]+5[ │]+1.50[ │]+2.50[ │]+0.60`, table.String())
+	require.Regexp(t, `coded=3\S*[ │]+5[ │]+1.50[ │]+1.88[ │]+0.80`, table.String())
 	require.NoError(t, picture.Check())
 	require.Len(t, picture.Lines, len(contestants())+5, "each bound is drawn once")
 }

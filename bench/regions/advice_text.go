@@ -27,7 +27,7 @@ func (a Advice) Text(w io.Writer) error {
 	if a.Fixed != nil {
 		parts = append(parts, a.describe("Faster, but with fixed members", *a.Fixed))
 	}
-	parts = append(parts, operating, a.table(), a.legend())
+	parts = append(parts, operating, a.table().For(w), a.legend())
 	_, err := fmt.Fprintln(w, strings.Join(parts, "\n\n"))
 	return err
 }
@@ -72,7 +72,7 @@ func (o Option) leader() string {
 	return o.Places[0]
 }
 
-func (a Advice) table() string {
+func (a Advice) table() *grid.Table {
 	t := grid.Verbatim(
 		"variant", "leader", "alone\nms", "mean\nms", "p99\nms", "failures\ntolerated", "fsyncs\non path",
 		"pays\nup to", "members\ncan change", "grade",
@@ -96,7 +96,7 @@ func (a Advice) table() string {
 			o.Failures, o.Fsyncs, pays, editable, o.Grade,
 		)
 	}
-	return t.String()
+	return t
 }
 
 func (a Advice) legend() string {

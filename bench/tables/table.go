@@ -87,6 +87,7 @@ func (r Result) Text(w io.Writer) error {
 
 func (t Table) text(w io.Writer) error {
 	out := grid.New(append([]string{"", "from"}, t.Columns...)...)
+	out.Keys(2)
 	for i, r := range t.Rows {
 		if i > 0 && t.Rows[i-1].Source != r.Source {
 			out.Rule()
@@ -101,7 +102,7 @@ func (t Table) text(w io.Writer) error {
 	if t.Unit != "" {
 		title += ", in " + t.Unit
 	}
-	_, err := fmt.Fprintf(w, "%s: %s\n%s\n%s\n\n", t.Name, title, out.String(),
+	_, err := fmt.Fprintf(w, "%s: %s\n%s\n%s\n\n", t.Name, title, out.For(w),
 		strings.Join(t.Conditions, "\n"))
 	return err
 }

@@ -10,11 +10,18 @@ import (
 type Table struct {
 	writer  table.Writer
 	columns []table.ColumnConfig
+
+	// The writer does not hand its cells back, so Fit has them here.
+	header []string
+	rows   [][]any
+	rules  []int // The rows that have a line above them.
+	keys   int
 }
 
 // New returns a table whose header and footer are printed in capitals.
 func New(header ...string) *Table {
 	t := &Table{writer: table.NewWriter(), columns: make([]table.ColumnConfig, len(header))}
+	t.header, t.keys = header, 1
 	t.writer.SetStyle(table.StyleLight)
 	var row table.Row
 	for i, name := range header {
@@ -30,6 +37,9 @@ func Verbatim(header ...string) *Table {
 	t.writer.Style().Format.Header = text.FormatDefault
 	return t
 }
+
+// Keys says how many of the first columns name a row, 1 by default. Each part of a split table has them.
+func (t *Table) Keys(columns int) { t.keys = columns }
 
 // Right aligns the cells of a column to the right.
 func (t *Table) Right(column int) { t.columns[column].Align = text.AlignRight }
@@ -50,15 +60,29 @@ func (t *Table) Break(width, column int) {
 }
 
 // Add adds a row. Its missing cells are empty.
-func (t *Table) Add(cells ...any) { t.writer.AppendRow(cells) }
+func (t *Table) Add(cells ...any) {
+	t.writer.AppendRow(cells)
+	t.rows = append(t.rows, cells)
+}
 
 // Rule draws a line below the last row.
-func (t *Table) Rule() { t.writer.AppendSeparator() }
+func (t *Table) Rule() {
+	t.writer.AppendSeparator()
+	t.rules = append(t.rules, len(t.rows))
+}
 
-// Footer adds a row below all others, such as their sum.
-func (t *Table) Footer(cells ...any) { t.writer.AppendFooter(cells) }
+// Footer adds the last row, such as the sum of the others.
+func (t *Table) Footer(cells ...any) {
+	t.writer.AppendFooter(cells)
+	var capitals []any
+	for i := range cells {
+		capitals = append(capitals, text.FormatUpper.Apply(cellOf(cells, i)))
+	}
+	t.rules = append(t.rules, len(t.rows))
+	t.rows = append(t.rows, capitals)
+}
 
-// String is the table, without a final line break.
+// String is the table in a box, without a final line break.
 func (t *Table) String() string {
 	t.writer.SetColumnConfigs(t.columns)
 	return t.writer.Render()

@@ -35,9 +35,14 @@ func printTable(w io.Writer, variant seasons.Variant, liars []process.ID, r clus
 	if variant.Roles != nil {
 		checked = "learner"
 	}
-	_, err := fmt.Fprintf(w, "%s\n%d lines, %d bytes, %s, %v: every %s that is up delivered "+
-		"each line once, in one order\nsequences: %s\n",
-		t.String(), r.Lines, r.Bytes, variant.Name, r.Elapsed.Round(time.Millisecond), checked, files(r))
+	elapsed := r.Elapsed.Round(time.Millisecond)
+	counts := fmt.Sprintf("%d lines, %d bytes, %s, %v:", r.Lines, r.Bytes, variant.Name, elapsed)
+	verdict := fmt.Sprintf("every %s that is up delivered each line once, in one order", checked)
+	between := " "
+	if grid.Width(w) > 0 {
+		between = "\n"
+	}
+	_, err := fmt.Fprintf(w, "%s\n%s\nsequences: %s\n", t.For(w), counts+between+verdict, files(r))
 	for _, e := range r.Evidence {
 		if err == nil {
 			_, err = io.WriteString(w, "\n"+clientcmd.Proof(e))

@@ -28,7 +28,7 @@ func printTable(w io.Writer, b killboard.Board) error {
 		}
 		t.Add(line...)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), summary(b))
+	_, err := fmt.Fprintf(w, "%s\n%s", t.For(w), summary(b))
 	return err
 }
 

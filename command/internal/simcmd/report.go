@@ -33,6 +33,7 @@ func printTable(w io.Writer, all []hunted) error {
 		"variant", "part", "runs", "violations", "events", "broadcasts\ndelivered",
 		"runs/s", "messages\nreceived/s", "runs/s\nper core",
 	)
+	t.Keys(2)
 	cores := float64(runtime.GOMAXPROCS(0))
 	row := func(variant, part string, r simulate.Report, violations int, delivered any) []any {
 		return []any{
@@ -66,7 +67,7 @@ func printTable(w io.Writer, all []hunted) error {
 	}
 	t.Footer(row("all", "", sum, fallen, sum.Delivered)...)
 	_, err := fmt.Fprintf(w, "%s\n%d processes, %v on %.0f cores; runs end at the first violation\n",
-		t.String(), all[0].Processes, sum.Time.Round(time.Millisecond), cores)
+		t.For(w), all[0].Processes, sum.Time.Round(time.Millisecond), cores)
 	return err
 }
 
@@ -118,7 +119,7 @@ func printCoverage(w io.Writer, all []hunted) error {
 	addMarks(t, all, func(h *hunted) ([]sim.FailoverMark, counter[sim.FailoverMark]) {
 		return h.FailoverMarks, &h.Failover
 	})
-	_, err := fmt.Fprintln(w, t.String())
+	_, err := fmt.Fprintln(w, t.For(w))
 	return err
 }
 

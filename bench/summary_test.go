@@ -1,0 +1,63 @@
+package bench
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+)
+
+// duel has two variants, with one load for each factor. The first has that multiple of the second's figures.
+func duel(rounds int, factors ...float64) Report {
+	r := Report{Conditions: conditionsOf(goodConfig())}
+	add := func(variant string, load int, figure float64) {
+		s := goodSetting().withDefaults(nil)
+		s.Variant, s.Outstanding = variant, load+1
+		var all []Repetition
+		for round := 1; round <= rounds; round++ {
+			all = append(all, Repetition{Round: round, PerSecond: figure, P50: figure})
+		}
+		r.Points = append(r.Points, pointOf(s, all, sampleLimits(), sampleBandwidths()))
+	}
+	for load, factor := range factors {
+		add("fall", load, 100*factor)
+		add("summer", load, 100)
+	}
+	return r
+}
+
+func TestTooFewRepetitionsAreCalledThat(t *testing.T) {
+	few := tableOf(t, duel(2, 8))
+	assert.Contains(t, few, "* too few repetitions (2) to show a difference beyond chance")
+	assert.NotContains(t, few, "no difference")
+	assert.Contains(t, few, "C: messages in flight; forces: fsyncs")
+	assert.Contains(t, tableOf(t, duel(6, 8)), "* shows no difference beyond chance")
+}
+
+func TestASentenceSaysWhichIsFaster(t *testing.T) {
+	for _, c := range []struct {
+		report            Report
+		result, certainty string
+	}{
+		{duel(2, 8), "fall was faster, with 8.00 times the rate of summer", "too few repetitions to be sure"},
+		{duel(6, 0.5), "summer was faster, with 2.00 times the rate of fall", "beyond chance"},
+		{duel(6, 1), "fall had 1.00 times the rate of summer", "chance can explain that"},
+		{duel(6, 0.5, 1, 2), "had 0.50 to 2.00 times the rate of summer", "beyond chance at 2 of 3 loads"},
+	} {
+		assert.Contains(t, tableOf(t, c.report), c.result+"\n  ("+c.certainty+")\nevery process delivered")
+	}
+
+	fixed := duel(6, 4)
+	for i := range fixed.Points {
+		fixed.Points[i].Rate = 1000
+	}
+	assert.Contains(t, fixed.summary(), "summer was faster, with 0.25 times the median latency of fall")
+}
+
+func TestTheLimitOfOneLogFollowsThatOfAllLogs(t *testing.T) {
+	r := duel(1, 1)
+	r.Points[0].Limits.Rate = Spread{Median: 1}
+	_, below, _ := strings.Cut(r.limitsTable(0), "forced writes of")
+	assert.Contains(t, strings.Split(below, "\n")[1], "the same, one log")
+	assert.Contains(t, below, "forced by a majority")
+}
