@@ -30,7 +30,7 @@ func TestTooFewRepetitionsAreCalledThat(t *testing.T) {
 	few := tableOf(t, duel(2, 8))
 	assert.Contains(t, few, "* too few repetitions (2) to show a difference beyond chance")
 	assert.NotContains(t, few, "no difference")
-	assert.Contains(t, few, "C: messages in flight; forces: fsyncs")
+	assert.Contains(t, few, "C: messages in flight at each sender; forces: fsyncs")
 	assert.Contains(t, tableOf(t, duel(6, 8)), "* shows no difference beyond chance")
 }
 

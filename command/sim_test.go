@@ -119,7 +119,7 @@ func TestSimParts(t *testing.T) {
 	status, out, problems := simulated(t, "--part", "consensus", "--seeds", "30", "--variant", "winter")
 	require.Zero(t, status, problems)
 	require.Contains(t, out, "30 runs of the consensus of winter with 3 processes")
-	require.Contains(t, out, "on each")
+	require.Contains(t, out, "(per core: ")
 }
 
 func TestSimEverything(t *testing.T) {
@@ -194,7 +194,7 @@ func TestSimInterrupted(t *testing.T) {
 	root.SetErr(&stderr)
 	status := shell.Run(ctx, root, []string{"sim", "--variant", "all", "--seeds", "100000000"})
 	require.Equal(t, shell.StatusInterrupted, status)
-	require.Empty(t, stdout.String(), "nothing was done")
+	require.Regexp(t, `^interrupted after 0 of \d+ runs: .*\n$`, stdout.String(), "nothing was done")
 }
 
 func TestSimOfMachines(t *testing.T) {

@@ -27,7 +27,7 @@ func TestSimNamesTheFolder(t *testing.T) {
 		root.SetErr(&out)
 		status := shell.Run(context.Background(), root, []string{"sim", "--variant", "broken/minority"})
 		require.Equal(t, shell.StatusFailure, status)
-		require.Contains(t, out.String(), name+": why, shown by ")
+		require.Contains(t, out.String(), name+"/README.txt explains why: ")
 		require.FileExists(t, filepath.Join(name, "README.txt"))
 	}
 }
@@ -38,7 +38,7 @@ func TestSimLeavesAFolder(t *testing.T) {
 	args := []string{"--variant", "broken/minority", "--seeds", "10", "--out", dir}
 	status, out, problems := simulated(t, args...)
 	require.Equal(t, shell.StatusFailure, status)
-	require.Contains(t, out, dir+": why, shown by ")
+	require.Contains(t, out, dir+"/README.txt explains why: ")
 	require.NoFileExists(t, "violation-broken-minority-0")
 
 	trace := filepath.Join(t.TempDir(), "again.ndjson")

@@ -25,7 +25,7 @@ func TestTortureFails(t *testing.T) {
 	require.Equal(t, 1, r.status)
 	require.Contains(t, r.stderr, "paxon: fall+spring, seed 1: undecided: ")
 	require.Contains(t, r.stderr, "What is known is in "+dir)
-	require.Empty(t, r.stdout)
+	require.Regexp(t, `^FAILED: fall\+spring, seed 1: .+\n$`, r.stdout)
 	left, err := filepath.Glob(filepath.Join(dir, "paxon-torture-fall+spring-1-*", "*"))
 	require.NoError(t, err)
 	var names []string

@@ -81,10 +81,9 @@ func buildPeers(ctx context.Context, source string, notes io.Writer) ([]string, 
 		return nil, err
 	}
 	program := filepath.Join(cache, "paxon", peersName)
-	bar := cli.NewBar(notes, -1)
-	bar.Describe("building the drivers of other systems, some minutes the first time")
-	bar.Turn()
-	defer bar.Clear()
+	describe, stop := cli.Spin(notes)
+	defer stop()
+	describe("building the drivers of other systems, some minutes the first time")
 	text, err := exec.CommandContext(ctx, "go", "build", "-C", source, "-o", program, ".").CombinedOutput()
 	if err != nil {
 		return nil, fmt.Errorf("go build -C %s: %w\n%s", source, err, text)

@@ -20,7 +20,11 @@ func NewBar(w io.Writer, all int64, options ...progressbar.Option) Bar {
 	if file == nil {
 		return Bar{}
 	}
-	common := []progressbar.Option{progressbar.OptionSetWriter(file), progressbar.OptionClearOnFinish()}
+	common := []progressbar.Option{
+		progressbar.OptionSetWriter(file),
+		progressbar.OptionClearOnFinish(),
+		progressbar.OptionSetSpinnerChangeInterval(0), // Otherwise a goroutine draws, even after Clear.
+	}
 	return Bar{progressbar.NewOptions64(all, append(common, options...)...)}
 }
 
@@ -64,7 +68,7 @@ func (b Bar) Clear() {
 
 // Spin shows the present step on a terminal, until stop.
 func Spin(notes io.Writer) (describe func(step string), stop func()) {
-	bar := NewBar(notes, -1, progressbar.OptionSetSpinnerChangeInterval(0))
+	bar := NewBar(notes, -1)
 	stopping := make(chan struct{})
 	go func() {
 		for ticks := time.Tick(100 * time.Millisecond); ; {

@@ -20,18 +20,32 @@ import (
 // Run searches, or repeats the choices of a schedule, and prints what that has shown.
 func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	if o.Schedule != "" {
-		return o.replay(out)
+		verdict := cli.Verdict{Success: "passed: the checked properties held in the replayed choices"}
+		err := o.replay(out, &verdict)
+		if o.Trace == "/dev/stdout" { // Standard output is NDJSON.
+			out = notes
+		}
+		return verdict.Print(ctx, out, err)
 	}
 	searches, err := o.searches()
 	if err != nil {
 		return err
 	}
+	if o.Table { // Standard output is Markdown.
+		verdict := cli.Verdict{Success: "each search has ended as docs/explore.md expects"}
+		err := searches[0].run(ctx, out, notes)
+		return verdict.Print(ctx, notes, err)
+	}
 	for _, one := range searches {
-		if err := one.run(ctx, out, notes); err != nil || o.Table {
-			return err
+		if err := one.run(ctx, out, notes); err != nil {
+			return verdictOf(searches).Print(ctx, out, err)
 		}
 	}
-	return printScope(out, searches)
+	var scope strings.Builder
+	err = printScope(io.MultiWriter(out, &scope), searches)
+	verdict := verdictOf(searches)
+	verdict.Success += cli.Caveat(scope.String())
+	return verdict.Print(ctx, out, err)
 }
 
 // run does one search, or those of the table.
@@ -55,6 +69,7 @@ func (o *Options) run(ctx context.Context, out, notes io.Writer) error {
 	if _, unsearchable := errors.AsType[*explore.UnsearchableError](err); unsearchable {
 		return err
 	}
+	o.result = r
 	if !o.given("part") {
 		_, said := fmt.Fprintln(out, o.chosen())
 		err = errors.Join(err, said)
@@ -62,7 +77,7 @@ func (o *Options) run(ctx context.Context, out, notes io.Writer) error {
 	if err = errors.Join(err, printResult(out, r)); err != nil {
 		return err
 	}
-	if o.result = r; r.Violation == nil {
+	if r.Violation == nil {
 		if _, err := fmt.Fprint(out, o.bounds(config)); err != nil {
 			return err
 		}

@@ -16,7 +16,11 @@ type Group struct {
 
 // Root makes the root command of a program from a command with its help, and the commands below it.
 func Root(p cli.Program, root *cobra.Command, groups ...Group) *cobra.Command {
-	root.Use, root.Args, root.PersistentPreRun = p.Name, NoArguments, heedHangUps
+	root.Use, root.Args = p.Name, NoArguments
+	root.PersistentPreRunE = func(c *cobra.Command, args []string) error {
+		heedHangUps(c, args)
+		return checkPaths(c)
+	}
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 	root.CompletionOptions.HiddenDefaultCmd = true

@@ -9,6 +9,7 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
@@ -28,7 +29,9 @@ type hunted struct {
 // Run does the runs, or replays a schedule, and prints what that has shown.
 func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	if o.Replay != "" {
-		return o.replay(out)
+		verdict := cli.Verdict{Success: "passed: the checked properties held in the replayed run"}
+		err := o.replay(out, &verdict)
+		return verdict.Print(ctx, out, err)
 	}
 	kinds, err := o.plan(notes)
 	if err != nil {
@@ -36,24 +39,32 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	defer collectSeldom()()
 	all, err := o.hunt(ctx, kinds, notes)
+	verdict := o.verdict(all, len(kinds))
 	if len(all) == 0 {
-		return err
+		return verdict.Print(ctx, out, err)
 	}
 	if len(kinds) == 1 {
 		err = errors.Join(err, printKind(out, all[0]))
 	} else {
-		err = errors.Join(err, printTable(out, all))
+		finished := err == nil
+		err = errors.Join(err, printTable(out, all, finished))
 	}
-	err = errors.Join(err, printVerdicts(out, all), printScope(out, all))
+	var scope strings.Builder
+	err = errors.Join(err, printVerdicts(out, all), printScope(io.MultiWriter(out, &scope), all))
+	verdict.Success += cli.Caveat(scope.String())
 	for _, h := range all {
 		if h.violation != nil {
 			err = errors.Join(err, o.explain(ctx, h, out, notes))
 		}
 	}
 	if o.Coverage {
-		err = errors.Join(err, printCoverage(out, all), demandMarks(all))
+		missing := demandMarks(all)
+		if err == nil && missing != nil {
+			verdict.Failure = "the runs never showed some of the events that --coverage demands"
+		}
+		err = errors.Join(err, printCoverage(out, all), missing)
 	}
-	return err
+	return verdict.Print(ctx, out, err)
 }
 
 // collectSeldom makes the garbage collector run seldom, because next to nothing of a run stays in memory. It

@@ -21,14 +21,14 @@ func printKind(w io.Writer, h hunted) error {
 	cores := float64(runtime.GOMAXPROCS(0))
 	runs, received := h.PerSecond(h.Runs), h.PerSecond(h.Received)
 	_, err := fmt.Fprintf(w, "%d runs of %s with %d processes: %s, %v\n"+
-		"%.0f runs and %.0f messages between processes a second on %.0f cores, %.0f and %.0f on each\n",
+		"speed on %.0f cores: %.0f runs/s, %.0f messages/s between processes (per core: %.0f and %.0f)\n",
 		h.Runs, h.what(), h.Processes, what, h.Time.Round(time.Millisecond),
-		runs, received, cores, runs/cores, received/cores)
+		cores, runs, received, runs/cores, received/cores)
 	return err
 }
 
 // printTable prints a row for the runs of each kind, and their sum.
-func printTable(w io.Writer, all []hunted) error {
+func printTable(w io.Writer, all []hunted, finished bool) error {
 	t := grid.New(
 		"variant", "part", "runs", "violations", "events", "broadcasts\ndelivered",
 		"runs/s", "messages\nreceived/s", "runs/s\nper core",
@@ -65,7 +65,11 @@ func printTable(w io.Writer, all []hunted) error {
 		sum.Delivered += h.Delivered
 		sum.Time += h.Time
 	}
-	t.Footer(row("all", "", sum, fallen, sum.Delivered)...)
+	summed := "all"
+	if !finished {
+		summed = "so far"
+	}
+	t.Footer(row(summed, "", sum, fallen, sum.Delivered)...)
 	_, err := fmt.Fprintf(w, "%s\n%d processes, %v on %.0f cores; runs end at the first violation\n",
 		t.For(w), all[0].Processes, sum.Time.Round(time.Millisecond), cores)
 	return err

@@ -1,0 +1,29 @@
+package simcmd
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/cmd/paxon/simulate"
+	"paxon/sim"
+)
+
+func TestAnInterruptionIsNoPassAndHidesNoFailure(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	all := []hunted{{Report: simulate.Report{Runs: 7}}}
+	shown := func() string {
+		var out strings.Builder
+		require.NoError(t, printTable(&out, all, false))
+		verdict := (&Options{Seeds: 10}).verdict(all, 3)
+		require.ErrorIs(t, verdict.Print(ctx, &out, ctx.Err()), context.Canceled)
+		return out.String()
+	}
+	require.Regexp(t, `(?s)SO FAR.*\ninterrupted after 7 of 30 runs: no error found until then\n$`, shown())
+
+	all[0].violation = &simulate.ViolationError{Seed: 6, Violation: &sim.Violation{Property: "WC"}}
+	require.Contains(t, shown(), "and FAILED before: WC breaks in seed 6")
+}
