@@ -10,6 +10,8 @@ import (
 // variant's name must have. Below it, "OLD > NEW" replaces the line that begins with OLD, and "OLD + NEW"
 // adds a line behind that one.
 const amendments = `
+# spring
+Elect the process > Elect the process that a majority of the detectors trust, or else nobody | leader
 # winter
 Fsync > Keep all in memory: no disk, no fsync. After a restart, stay silent |
 # crash stop
@@ -46,8 +48,8 @@ On n − f equal ACCEPTEDs + If n − f votes differ, vote again, for the most f
 
 // amended applies the amendments for the variant of a run to the lines of its protocol. The new lines begin
 // with "!".
-func (r *Run) amended(text string) string {
-	words, applies := r.seasons(), false
+func amended(text string, words []string) string {
+	applies := false
 	lines := slices.Collect(strings.Lines(text))
 	for line := range strings.Lines(amendments) {
 		if heading, is := strings.CutPrefix(line, "# "); is {
@@ -74,6 +76,24 @@ func (r *Run) amended(text string) string {
 		}
 	}
 	return strings.Join(lines, "")
+}
+
+// rules is the text of a protocol with the changes of the run's seasons. If those change no rule, the marks
+// of the protocol itself stay.
+//
+// In a story, Winter beside Fall only keeps fsyncs out of the picture. The rules then leave out storage.
+func (r *Run) rules(text string, inStory bool) string {
+	words := r.seasons()
+	hidesStorage := inStory && slices.Contains(words, "fall") && slices.Contains(words, "winter")
+	if hidesStorage {
+		text = strings.Replace(text, fsyncLine, "", 1)
+	}
+	unmarked := strings.ReplaceAll(text, "\n!", "\n")
+	changed := amended(unmarked, words)
+	if changed == unmarked {
+		return text
+	}
+	return changed
 }
 
 // seasons lists the words in the name of the run's variant, or of the sound one that it breaks.

@@ -30,13 +30,12 @@ func unbroken(text string) string { return strings.ReplaceAll(text, "\n", "") }
 // fromFragment returns a text from the fragment of its link on. Of several links it takes the first with
 // interventions, because a homework may quote the link of its task too.
 func fromFragment(text string) string {
-	for _, precedes := range []func(before string) bool{endsWithHash, endsWithWord, endsWithEncodedHash} {
-		links := splitAtLinks(text, precedes)
-		if len(links) > 0 {
-			return links[max(0, slices.IndexFunc(links, hasInterventions))]
+	for at := interventionsIn(text); at >= 0; at-- {
+		if mayPrecedeLink(text[:at]) && hasFirstKey(text[at:]) {
+			return text[at:]
 		}
 	}
-	// A link that was written by hand may begin with any key.
+	// Any other link cannot be told from prose about it, so it must stand alone.
 	if _, fragment, found := strings.Cut(text, "#"); found {
 		return fragment
 	}
@@ -47,40 +46,37 @@ func fromFragment(text string) string {
 	return text
 }
 
-// splitAtLinks cuts a text before each first key of a link, and drops the part before the first link.
-func splitAtLinks(text string, precedes func(before string) bool) (links []string) {
-	end := len(text)
-	for at := len(text) - 1; at >= 0; at-- {
-		if precedes(text[:at]) && hasFirstKey(text[at:]) {
-			links = append(links, text[at:end])
-			end = at
+// interventionsIn returns the index of the first "&do=" in a text, in any encoding, or −1.
+func interventionsIn(text string) int {
+	const longest = len("%26amp%3Bamp%3Bdo%3D")
+	for at := range len(text) {
+		if text[at] != '&' && text[at] != '%' {
+			continue
+		}
+		key := strings.ReplaceAll(headOf(text[at:], longest), "amp;", "")
+		if strings.HasPrefix(key, "&do=") {
+			return at
 		}
 	}
-	slices.Reverse(links)
-	return links
+	return -1
 }
 
-func endsWithHash(text string) bool        { return strings.HasSuffix(text, "#") }
-func endsWithEncodedHash(text string) bool { return strings.HasSuffix(text, "%23") }
+// headOf decodes at least so many bytes of a text, although each may have a line of its own.
+func headOf(text string, bytes int) string { return decoded(unbroken(text[:min(len(text), 2*bytes)])) }
 
-// endsWithWord reports whether a fragment without its page may follow a text.
-func endsWithWord(text string) bool {
-	if !strings.HasSuffix(text, "\n") {
-		return text == "" || strings.HasSuffix(text, " ")
-	}
-	endsLine := func(separator string) bool { return strings.HasSuffix(text, separator+"\n") }
-	isWrappedLink := slices.ContainsFunc([]string{"&", "%26", ";", "%3B"}, endsLine)
-	return !isWrappedLink
+// mayPrecedeLink reports whether a fragment may begin after a text, with or without its page.
+func mayPrecedeLink(text string) bool {
+	text = strings.TrimSuffix(text, "\n")
+	ends := func(separator string) bool { return strings.HasSuffix(text, separator) }
+	withinLink := slices.ContainsFunc([]string{"&", "%26", ";", "%3B", "%3b"}, ends)
+	return !withinLink
 }
 
 // hasFirstKey reports whether a text begins as Fragment begins a link.
 func hasFirstKey(text string) bool {
-	const enough = 2 * len("story%3D") // Each byte may have a line of its own.
-	head := decoded(unbroken(text[:min(len(text), enough)]))
+	head := headOf(text, len("story%3D"))
 	return strings.HasPrefix(head, "run=") || strings.HasPrefix(head, "story=")
 }
-
-func hasInterventions(link string) bool { return strings.Contains(decoded(unbroken(link)), "do=") }
 
 // linkEnd follows the fields of a link, and finds the prose after them. The link of a run ends with "at=".
 // In earlier releases, its hash came last.
@@ -111,7 +107,8 @@ func (e *linkEnd) take(field, raw string) string {
 		return field
 	}
 	e.broken = e.broken || strings.Contains(raw, "\n")
-	e.over = kept != field || strings.ContainsAny(raw, " \t\"<>")
+	hasAddress := e.broken && strings.Contains(raw, "://")
+	e.over = kept != field || hasAddress || strings.ContainsAny(raw, " \t\"<>")
 	mayBeProse := e.broken || e.over || !hasKey
 	if mayBeProse && !isKey(key+"=") {
 		return ""

@@ -42,6 +42,9 @@ func TestTextAroundALinkChangesNothing(t *testing.T) {
 			"LINK\nÅsa & Bob\n",
 			"LINK\nWhy? With n=3 & at=4 it fails.\n",
 			"Homework #2\nLINK\n",
+			"LINK\nI chose run=paxos for story=a\n",
+			"LINK\nhttps://example.org/?n=5\n",
+			"Task: " + coursePage + "story=a\ntodo=x\nLink:(LINK)",
 			"# Homework\n\nIs it LINK? I think so.\n\n## Notes\n",
 			"> LINK\n> -- \n> Ada, https://example.org/?user=ada#top\n",
 		} {
@@ -79,4 +82,9 @@ func TestANameDoesNotCompleteALinkThatWasCut(t *testing.T) {
 		link, err := teach.ParseLink(coursePage + answerLink[:end] + "\nAda\n")
 		require.True(t, err != nil || link.Cut, answerLink[:end])
 	}
+}
+
+func TestNotesAboutARunAreNoLink(t *testing.T) {
+	_, err := teach.ParseLink("I began with run=broken/promise-lost and cut a link.")
+	require.Error(t, err)
 }

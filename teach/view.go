@@ -114,6 +114,10 @@ func (d *Desk) setStage(v *View, marked []int) {
 	r := d.run
 	l, ballots := r.ballots()
 	from, to := d.played()
-	v.Stage, v.Grids, v.Algorithm = r.stage(v.Cards, ballots), r.grids(l, ballots), r.algorithm()
+	v.Stage, v.Grids = r.stage(v.Cards, ballots), r.grids(l, ballots)
+	v.Algorithm = r.algorithm(d.story != nil)
+	if r.showsDetectors() {
+		v.Grids = append(v.Grids, r.detectorGrid())
+	}
 	v.Record, v.Values, v.Left = r.recorded(from, to, marked), r.values(), max(0, to-r.At())
 }

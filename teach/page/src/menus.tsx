@@ -6,7 +6,10 @@ import { Sections, show } from "./widgets";
 const keys = [
   ["→ ←", "next event, back"],
   ["Space, Shift+Space, PageDown, PageUp", "next and previous sentence of a story"],
-  ["Arrows, in a presented lecture", "next and previous screen; events after E or an intervention"],
+  [
+    "Arrows, in a presented lecture",
+    "next and previous screen, until E or an intervention; Shift+↓ chooses an event",
+  ],
   ["K, E", "play or pause; every event, or the stage"],
   ["End", "run until a decision, a delivery, an election or a violation; or hold next"],
   ["Home, Shift+← →, a number and G", "go to the beginning, by 10 events, to an event"],
