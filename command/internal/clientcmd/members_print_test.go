@@ -12,7 +12,8 @@ import (
 func TestAListWithoutALeaderShowsTheUnreachable(t *testing.T) {
 	listed := func(processes ...client.Member) string {
 		var out strings.Builder
-		require.NoError(t, new(Members).print(&out, client.Members{Processes: processes}))
+		var members Members
+		require.NoError(t, members.print(&out, client.Members{Processes: processes}))
 		return out.String()
 	}
 	alone := listed(client.Member{ID: 1, Connected: true}, client.Member{ID: 2}, client.Member{ID: 3})
