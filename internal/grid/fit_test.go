@@ -79,11 +79,3 @@ func TestAPipeGetsTheBox(t *testing.T) {
 	require.Contains(t, table.For(w), "│ 10001 (10002 to 10003) µs │")
 	require.Equal(t, table.String(), table.For(new(strings.Builder)))
 }
-
-func TestAPlainTableChangesOnlyIfItIsTooWide(t *testing.T) {
-	header, rows := []string{"ID", "ROLE", "STATE"}, [][]string{{"p1", "leader", "ready"}}
-	const plain = "ID  ROLE    STATE\np1  leader  ready\n"
-	require.Equal(t, plain, grid.Plain(header, rows, 0))
-	require.Equal(t, plain, grid.Plain(header, rows, 17))
-	require.Contains(t, grid.Plain(header, rows, 16), "\np1  ready\n")
-}

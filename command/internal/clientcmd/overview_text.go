@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"text/tabwriter"
 	"time"
 
-	"paxon/internal/grid"
 	"paxon/internal/text"
 )
 
@@ -14,17 +14,24 @@ import (
 const none = "-"
 
 // text is the format text: a line about the cluster, a table of its processes, and the problems.
-func (v *overview) text(width int) string {
+func (v *overview) text() string {
 	var b strings.Builder
 	var problems []string
 	if len(v.Processes) > 0 {
 		fmt.Fprintf(&b, "%s\n\n", v.headline())
-		b.WriteString(v.table(width))
+		table := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+		figures := "NEXT\tLAG\tPENDING"
+		if v.registers {
+			figures = "REGISTERS"
+		}
+		_, _ = fmt.Fprintf(table, "PROCESS\tROLE\tSTATE\t%s\tLOG\tUPTIME\tVERSION\tSOURCE\n", figures)
 		for _, r := range v.Processes {
+			_, _ = fmt.Fprintln(table, strings.Join(r.cells(v.registers), "\t"))
 			if r.Problem != "" {
 				problems = append(problems, fmt.Sprintf("%v: %s", r.Process, r.Problem))
 			}
 		}
+		_ = table.Flush() // A strings.Builder does not fail.
 		if c := v.LastChange; c != nil {
 			fmt.Fprintf(&b, "\n%v led until %s ago: %s\n", c.Former,
 				age(time.Duration(c.Age*float64(time.Second))), because(c.Cause))
@@ -40,20 +47,6 @@ func (v *overview) text(width int) string {
 		}
 	}
 	return text.Printable(b.String())
-}
-
-// table lists the processes. Width is that of the terminal, or 0. A table that fits keeps its plain columns.
-func (v *overview) table(width int) string {
-	figures := "NEXT LAG PENDING"
-	if v.registers {
-		figures = "REGISTERS"
-	}
-	header := strings.Fields("PROCESS ROLE STATE " + figures + " LOG UPTIME VERSION SOURCE")
-	var rows [][]string
-	for _, r := range v.Processes {
-		rows = append(rows, r.cells(v.registers))
-	}
-	return grid.Plain(header, rows, width)
 }
 
 // because puts the cause of a change of leader into words.

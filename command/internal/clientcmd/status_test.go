@@ -181,7 +181,7 @@ p5: p1 is not connected to it: refused`+"\uFFFD"+`[2J
 no answer from http://c
 http://d belongs to the cluster "other", expected "orders": check --to
 p1 follows p1, p2 follows p3: if that lasts, check their links
-`, v.text(0))
+`, v.text())
 }
 
 func TestTheLeaderIsTheOneThatMostProcessesFollow(t *testing.T) {
@@ -226,7 +226,7 @@ func TestTheLastChangeOfLeader(t *testing.T) {
 		v := overviewOf(answers, time.Time{})
 		written, err := json.Marshal(v)
 		require.NoError(t, err)
-		return v.text(0) + string(written)
+		return v.text() + string(written)
 	}
 	shown := show(follows(1, 2, "unfit", 3), follows(2, 2, "silent", 61.5), follows(3, 3, "timeout", 99))
 	require.Contains(t, shown, "\np1 led until 1m1s ago: it was silent while requests waited\n")
@@ -253,7 +253,7 @@ func FuzzOverview(f *testing.F) {
 			answers[i].err = json.Unmarshal([]byte(text), &answers[i].value)
 		}
 		v := overviewOf(answers, time.Time{})
-		require.NotContains(t, v.text(0), "\x1b")
+		require.NotContains(t, v.text(), "\x1b")
 		if v.failure() == nil {
 			require.True(t, answers[0].value.Ready || answers[1].value.Ready)
 		}
