@@ -112,31 +112,30 @@ func (in *inbox) call(call func(), m *mail) (taken bool) {
 
 // submit makes a request begin in the next iteration. It returns false if the inbox is closed.
 func (in *inbox) submit(s submitted) (taken bool) {
-	return in.join(false, func(submitted) submitted { return s })
-}
-
-// join is submit for a request that may become a part of the last one that waits. Add gets that one, or nil.
-// It returns nil if the request has joined, and otherwise a new one. It runs under the lock.
-func (in *inbox) join(blocking bool, add func(last submitted) submitted) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
 		return false
 	}
-	if !blocking {
-		in.crowd.Came()
-	}
-	var last submitted
-	if n := len(in.mail.submissions); n > 0 {
-		last = in.mail.submissions[n-1]
-	}
-	if s := add(last); s != nil {
-		in.mail.submissions = append(in.mail.submissions, s)
-		if in.gate.Open() {
-			in.alert()
-		}
-	}
+	in.crowd.Came()
+	in.add(s)
 	return true
+}
+
+// last returns the newest request that waits, or nil. It is called with the lock held.
+func (in *inbox) last() submitted {
+	if n := len(in.mail.submissions); n > 0 {
+		return in.mail.submissions[n-1]
+	}
+	return nil
+}
+
+// add appends a request. It is called with the lock held.
+func (in *inbox) add(s submitted) {
+	in.mail.submissions = append(in.mail.submissions, s)
+	if in.gate.Open() {
+		in.alert()
+	}
 }
 
 // alert wakes the loop's goroutine. During an iteration there is no need: release does so.

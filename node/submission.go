@@ -1,0 +1,162 @@
+package node
+
+import (
+	"math/bits"
+	"slices"
+	"sync"
+
+	"paxon/internal/wait"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// submission is one or several broadcasts in progress. It is used again after the last outcome.
+type submission struct {
+	loop *broadcasts
+	// message is used for a single message with a client of its own, and payloads for messages of the
+	// process's client. With both, message has the client and the sequence of the first payload.
+	message  tob.Broadcast
+	payloads [][]byte
+	copies   *[]byte // The memory of the payloads, until the loop has framed them.
+	room     int64
+	left     int                 // How many outcomes are still to come.
+	each     []recipient         // Get the outcomes of messages that were submitted one by one.
+	open     int                 // How many more bytes of such messages may join.
+	many     tob.Done            // Gets the outcomes of messages that were submitted together. Nil otherwise.
+	first    int                 // The index of the first message, for many.
+	ended    tob.Done            // The method end. It is made a value once, to save allocations.
+	endedOne func(o tob.Outcome) // The method endOne, likewise.
+	proof
+}
+
+type (
+	caller    = wait.Caller[tob.Outcome] // Of Broadcast or its siblings.
+	recipient = wait.Recipient[tob.Outcome, func(tob.Outcome)]
+)
+
+// tell gives the recipients of some messages their outcomes, in order. The first message has the outcome o.
+func (s *submission) tell(first, end int, o tob.Outcome) {
+	for i := first; i < end; {
+		count := 1
+		r := s.each[i]
+		if r.Group != nil {
+			count = min(r.Group.End(), end) - i
+			r.Group.Answer(i, count, o.After(i-first))
+		} else if r.Done != nil {
+			r.Done(o.After(i - first))
+		}
+		i += count
+	}
+}
+
+// proof is the signature that a message came with.
+type proof struct {
+	signed    bool
+	signature process.Signature
+}
+
+// begin starts the broadcasts. It runs on the loop. The parts copy each payload into a frame, so the next
+// submission can have the memory while that is still in the cache.
+func (s *submission) begin() {
+	if len(s.payloads) > 0 && s.message.Client != (tob.Client{}) {
+		s.loop.broadcastAs(s)
+	} else {
+		s.loop.broadcast(s)
+	}
+	s.loop.pools.release(s.copies)
+	s.message.Payload, s.payloads, s.copies = nil, emptied(s.payloads), nil
+}
+
+// end reports the outcome of count messages, from the i-th on. It runs on the loop.
+func (s *submission) end(i, count int, o tob.Outcome) {
+	if s.many != nil {
+		s.many(s.first+i, count, o)
+	} else {
+		s.tell(i, i+count, o)
+	}
+	if s.left -= count; s.left == 0 {
+		s.loop.done += s.room
+		s.message, s.each, s.many = tob.Broadcast{}, emptied(s.each), nil
+		s.proof, s.room, s.open = proof{}, 0, 0
+		s.loop.over = append(s.loop.over, s)
+	}
+}
+
+func (s *submission) endOne(o tob.Outcome) { s.end(0, 1, o) }
+
+// pools keep objects to use them again, so that a broadcast allocates nothing here. They are safe for
+// concurrent use.
+type pools struct {
+	loop *broadcasts
+	mu   sync.Mutex
+	free []*submission
+	// copies[i] has *[]byte with room for 2^i bytes, but not for twice that. So a short payload holds no
+	// large memory. The collector frees those that are idle.
+	copies [bits.UintSize]sync.Pool
+}
+
+// memory returns empty memory with room for so many bytes.
+func (p *pools) memory(size int) *[]byte {
+	class := bits.Len(uint(max(size, 1) - 1))
+	m, is := p.copies[class].Get().(*[]byte)
+	if !is {
+		return new(make([]byte, 0, 1<<class))
+	}
+	*m = (*m)[:0]
+	return m
+}
+
+// release returns memory to its class. It may have grown meanwhile.
+func (p *pools) release(m *[]byte) { p.copies[bits.Len(uint(cap(*m)))-1].Put(m) }
+
+// copyTo appends a payload to some memory, and returns the copy.
+func copyTo(memory *[]byte, payload []byte) []byte {
+	at := len(*memory)
+	*memory = append(*memory, payload...)
+	return slices.Clip((*memory)[at:])
+}
+
+// keptSubmissions is the most submissions that are kept. Only keptLong of them keep memory for many payloads.
+const keptSubmissions, keptLong = 1 << 14, 256
+
+// take returns a submission that is not in use.
+func (p *pools) take() *submission {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if last := len(p.free) - 1; last >= 0 {
+		s := p.free[last]
+		p.free[last], p.free = nil, p.free[:last]
+		return s
+	}
+	s := &submission{loop: p.loop}
+	s.ended, s.endedOne = s.end, s.endOne
+	return s
+}
+
+// give returns submissions that have ended to the pool.
+func (p *pools) give(list []*submission) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, s := range list[:min(len(list), keptSubmissions-len(p.free))] {
+		// The end of the list is taken next, so its submissions keep their memory.
+		if i := len(p.free) - keptLong; i >= 0 && cap(p.free[i].payloads) > 1 {
+			p.free[i].payloads, p.free[i].each = nil, nil
+		}
+		p.free = append(p.free, s)
+	}
+}
+
+// alone returns a submission with a copy of one message. No other can join it.
+func (p *pools) alone(m *tob.Broadcast, with *proof) *submission {
+	s := p.take()
+	s.copies = p.memory(len(m.Payload))
+	payload := copyTo(s.copies, m.Payload)
+	if isOwn(m, with) {
+		s.payloads = append(s.payloads, payload)
+		return s
+	}
+	s.message = *m
+	s.message.Payload = payload
+	s.proof = proof{with.signed, slices.Clone(with.signature)}
+	return s
+}
