@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"github.com/zeebo/xxh3"
+
+	"paxon/bench/internal/gauge"
 )
 
 // Host describes the machine and the program that measure. A value that cannot be found is "unknown".
@@ -165,9 +167,11 @@ func (c Config) flags() string {
 // Survey is HostOf with Build and Occupied. It watches the processors for 100 ms, so call it before a run.
 // The load average would also count a run that has just ended.
 func Survey(dir string) Host {
-	h, before := HostOf(dir), read("/proc/stat")
+	h := HostOf(dir)
+	before := gauge.ReadProcessors()
 	time.Sleep(100 * time.Millisecond)
-	h.Occupied, h.Build = occupiedBetween(before, read("/proc/stat")), unknown
+	h.Occupied = gauge.ReadProcessors().OccupiedSince(before)
+	h.Build = unknown
 	path, _ := os.Executable() // Open fails without it.
 	if program, err := os.Open(path); err == nil {
 		hash := xxh3.New()

@@ -52,11 +52,6 @@ func TestConditionsOf(t *testing.T) {
 	}
 }
 
-func TestProcessorTimes(t *testing.T) {
-	steal, total := processorTimes("cpu  100 20 30 400 5 6 7 8 9 10\ncpu0 1 2 3\n", 8)
-	require.EqualValues(t, 8, steal)
-	require.EqualValues(t, 576, total, "guests are counted as users already")
-	steal, total = processorTimes("")
-	require.Zero(t, steal+total)
+func TestLoadAverageIsTheFirstNumber(t *testing.T) {
 	require.InEpsilon(t, 0.5, firstNumber("0.50 0.75 1.00 1/200 4711"), 1e-9)
 }

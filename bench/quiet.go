@@ -4,7 +4,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -17,28 +16,6 @@ type Quiet struct {
 	Steal float64 `json:"stealShare"`
 }
 
-// stealSince returns the stolen share of the processor time since a moment, given the text of /proc/stat
-// then.
-func stealSince(before string) float64 {
-	const steal = 8
-	return shareBetween(before, read("/proc/stat"), steal)
-}
-
-// occupiedBetween returns the share of the processor time that programs took between two texts of /proc/stat.
-func occupiedBetween(before, after string) float64 {
-	const user, nice, system = 1, 2, 3
-	return shareBetween(before, after, user, nice, system)
-}
-
-func shareBetween(before, after string, columns ...int) float64 {
-	part, total := processorTimes(before, columns...)
-	partNow, totalNow := processorTimes(after, columns...)
-	if totalNow <= total {
-		return 0
-	}
-	return float64(partNow-part) / float64(totalNow-total)
-}
-
 // firstNumber returns the number before the first space of a text, 0 if there is none.
 func firstNumber(text string) float64 {
 	first, _, _ := strings.Cut(text, " ")
@@ -47,24 +24,6 @@ func firstNumber(text string) float64 {
 		return 0
 	}
 	return n
-}
-
-// processorTimes returns the time in some columns, and the whole time, of the text of /proc/stat.
-func processorTimes(stat string, chosen ...int) (part, total uint64) {
-	const columns = 9 // Guests are a part of the user time.
-	line, _, _ := strings.Cut(stat, "\n")
-	fields := strings.Fields(line)
-	for i := 1; i < min(columns, len(fields)); i++ {
-		n, err := strconv.ParseUint(fields[i], 10, 64)
-		if err != nil {
-			return 0, 0
-		}
-		total += n
-		if slices.Contains(chosen, i) {
-			part += n
-		}
-	}
-	return part, total
 }
 
 // governor is how the system chooses the frequency of the processor.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"paxon/bench/internal/fulldisk"
+	"paxon/bench/internal/gauge"
 	"paxon/bench/internal/journal"
 	"paxon/internal/output"
 	"paxon/process"
@@ -37,8 +38,8 @@ type run struct {
 	last    map[int]finished // By setting.
 	// now are the present conditions. A resumed run shows those of its busiest part.
 	now, shown Conditions
-	described  bool   // The other programs have been asked.
-	processors string // The text of /proc/stat at the start.
+	described  bool             // The other programs have been asked.
+	processors gauge.Processors // At the start.
 }
 
 // Run measures each setting Repeat times, in turn with the others and with the limits in between, and
@@ -78,7 +79,7 @@ func reported(
 			return err
 		}
 		r.probes = newProbes(r.Dir, r.WarmUp+r.Duration)
-		r.processors, r.last = read("/proc/stat"), map[int]finished{}
+		r.processors, r.last = gauge.ReadProcessors(), map[int]finished{}
 		err := errors.Join(measure(r), r.probes.close())
 		report.Conditions, report.Failures = r.shown, r.failures
 		for i, s := range r.settings {
@@ -213,7 +214,7 @@ func (r *run) once(ctx context.Context, round, i int) error {
 		if f.Repetition, failed = r.repetition(ctx, s, round, name); failed == nil {
 			r.inARow = 0
 		}
-		r.now.Steal = stealSince(r.processors)
+		r.now.Steal = gauge.ReadProcessors().StolenSince(r.processors)
 		f.Repetition.Round, f.Conditions = round+1, r.now
 		return f, failed
 	})

@@ -13,7 +13,7 @@ func TestTableAndCaptionsWarn(t *testing.T) {
 	require.NotContains(t, tableOf(t, r)+r.sentence(), "warning")
 	require.Regexp(t, `suspicion 500ms.*commit 0123456789ab\+changes`, r.sentence())
 	r.Conditions.FileSystem = "tmpfs"
-	r.Conditions.Occupied = occupiedBetween("cpu 5 0 5 90 0", "cpu 15 1 9 94 1")
+	r.Conditions.Occupied = 0.75
 	for _, text := range []string{tableOf(t, r), r.sentence(), r.faultSentence()} {
 		require.Regexp(t, `(?s)in memory.*--dir.*busy, with 75 %`, text)
 	}

@@ -99,6 +99,16 @@ func median(p bench.Point, figure func(bench.Repetition) float64) float64 {
 
 func rounded(v float64, digits int) string { return text.Rounded(v, digits) }
 
+// stolen names the share of the processor time in which the hypervisor ran other machines.
+func stolen(share float64) string {
+	return fmt.Sprintf("other machines stole %.1f %% of the processor time", 100*share)
+}
+
+// withInterval writes a ratio and its interval.
+func withInterval(i bench.Interval) string {
+	return fmt.Sprintf("%.2f (%.2f–%.2f)", i.Estimate, i.Low, i.High)
+}
+
 // verdict writes a ratio of rates, its interval, and what that shows, in three words.
 func verdict(i bench.Interval) string {
 	word := "level"
@@ -110,7 +120,7 @@ func verdict(i bench.Interval) string {
 	case i.Differs():
 		word = "behind"
 	}
-	return fmt.Sprintf("%.2f (%.2f–%.2f) %s", i.Estimate, i.Low, i.High, word)
+	return withInterval(i) + " " + word
 }
 
 // over is the ratio of a system's rate to that of the best of some rivals, or of all.
@@ -153,13 +163,11 @@ func ratios() []column {
 func headline(r bench.Report) string {
 	const digits, rival = 3, "etcd-keeping"
 	names := []string{oursByDefault, rival, "hashicorp", "dragonboat"}
-	// The shares divide the rates as they are printed, as a reader does.
-	printed := func(p bench.Point) float64 { return text.Significant(median(p, rateOf), digits) }
 	var columns []column
 	for _, name := range names {
 		title, _, _ := strings.Cut(titleOf(name), " (")
 		columns = append(columns, column{title, func(at map[string]bench.Point) string {
-			return rounded(printed(at[name]), digits)
+			return rounded(median(at[name], rateOf), digits)
 		}})
 	}
 	var shown bench.Report
@@ -172,13 +180,13 @@ func headline(r bench.Report) string {
 			continue
 		}
 		shown.Points = slices.AppendSeq(shown.Points, maps.Values(at))
-		share := printed(at[oursByDefault]) / printed(at[rival])
-		shares = append(shares, fmt.Sprintf("%.2f", share))
+		share, _ := over(at, oursByDefault, rival)
+		shares = append(shares, withInterval(share))
 	}
 	return byLoad(shown, columns...) + fmt.Sprintf(
-		"\nThese are Paxon's rates over etcd/raft's, row by row: %s.\n"+
-			"[Benchmarks](docs/benchmarks.md#beside-other-systems) has more loads and faster drivers.\n"+
-			"The run is of commit `%.12s`.\n", strings.Join(shares, ", "), r.Conditions.Commit)
+		"\nPaxon's rates over etcd/raft's, paired by round, are %s, with 95 %% intervals.\n"+
+			"In [this run](docs/benchmarks.md#results) of commit `%.12s`, %s.\n",
+		strings.Join(shares, ", "), r.Conditions.Commit, stolen(r.Conditions.Steal))
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.
@@ -186,11 +194,11 @@ func details(r bench.Report) string {
 	c, limits := r.Conditions, r.Points[0].Limits
 	out := fmt.Sprintf("The run has %d rounds of %g s, each after a warm-up of %g s, at commit `%s`.\n"+
 		"The machine has %d cores (%s), kernel %s, %s with its journal %s, and %s.\n"+
-		"Its load average was %.1f before the run, and other machines stole %.1f %% of its processor time.\n"+
+		"Its load average was %.1f before the run, and %s.\n"+
 		"An fsync takes %s µs there, and a loopback round trip %s µs.\n\n",
 		c.Repeat, c.Duration, c.WarmUp,
 		c.Commit[:min(12, len(c.Commit))]+c.Commit[min(40, len(c.Commit)):],
-		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, 100*c.Steal,
+		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, stolen(c.Steal),
 		rounded(limits.ForcedWrite.Median*1e6, 2), rounded(limits.RoundTrip.Median*1e6, 2))
 	if c.Missing > 0 {
 		out += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n\n", c.Missing)

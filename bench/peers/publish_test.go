@@ -28,6 +28,7 @@ func TestPagesHaveThePublishedRun(t *testing.T) {
 func TestHeadline(t *testing.T) {
 	var r bench.Report
 	r.Conditions.Commit = "abc"
+	r.Conditions.Steal = 0.042
 	add := func(load bench.Setting, system string, rates ...float64) {
 		p := bench.Point{Setting: under(load, system)}
 		for round := range 6 {
@@ -57,9 +58,9 @@ func TestHeadline(t *testing.T) {
 | --- | --: | --: | --: | --: |
 | 8,192 | 1,220,000 | 612,000 | 7 | 14 |
 
-These are Paxon's rates over etcd/raft's, row by row: 1.99.
-[Benchmarks](docs/benchmarks.md#beside-other-systems) has more loads and faster drivers.
-`+"The run is of commit `abc`.\n", headline(r))
+Paxon's rates over etcd/raft's, paired by round, are 2.00 (2.00–2.00), with 95 % intervals.
+In [this run](docs/benchmarks.md#results) of commit `+
+		"`abc`, other machines stole 4.2 % of the processor time.\n", headline(r))
 	for _, row := range []string{
 		"| 8,192 | 2.00 (2.00–2.00) ahead | 2.00 (2.00–2.00) ahead | 0.50 (0.50–0.50) behind, `etcd-packed`",
 		"| 64 callers of 4 KiB | 4.00 (4.00–4.00) ahead | 1.00 (0.50–2.00) level | 1.00 (1.00–1.00) level",
