@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	waits = -2
-	left  = -1
+	waits  = -9
+	left   = -int(Cancelled)
+	halted = -int(Stopped)
 )
 
 // party is the callers of one group. The answer to a caller is the number of its first request.
@@ -29,9 +30,6 @@ func runParty(t *testing.T, test func(p *party, stop func())) {
 		defer stop()
 		p := &party{t: t, stop: stopped, gate: Gate{Opened: func() {}}}
 		test(p, stop)
-		g := p.list[0].Group
-		require.False(t, g.stopWatch != nil && g.stopWatch(), "the stop keeps the group")
-		require.False(t, g.sharedWatch != nil && g.sharedWatch(), "a context keeps the group")
 	})
 }
 
@@ -41,9 +39,9 @@ func (p *party) call(contexts ...context.Context) {
 		p.list = Enlist(p.list, &c, nil)
 		*result = waits
 		go func() {
-			first, offset, answered := c.Await()
-			*result = left
-			if answered {
+			first, offset, ending := c.Await()
+			*result = -int(ending)
+			if ending == Answered {
 				*result = first + offset
 			}
 		}()
@@ -84,9 +82,9 @@ func TestAStopEndsAllCallersAlsoOfAGroupThatWasEmpty(t *testing.T) {
 		p.call(context.Background(), context.Background(), p.t.Context())
 		p.expect(left, left, waits, waits, waits)
 		stop()
-		p.expect(left, left, left, left, left)
+		p.expect(left, left, halted, halted, halted)
 		p.answer(0, 5)
-		p.expect(left, left, left, left, left)
+		p.expect(left, left, halted, halted, halted)
 	})
 }
 
@@ -103,11 +101,29 @@ func TestACallerWaitsOnlyForItsOwnAnswer(t *testing.T) {
 	})
 }
 
-func TestAStopWithoutAnAnswerFreesTheSharedContext(t *testing.T) {
-	runParty(t, func(p *party, stop func()) {
-		ctx := p.t.Context()
-		p.call(ctx, ctx, ctx)
-		stop()
-		p.expect(left, left, left)
+func TestTheContextThatEndsFirstCounts(t *testing.T) {
+	for _, want := range []int{left, halted} {
+		runParty(t, func(p *party, stop func()) {
+			shared, end := context.WithCancel(p.t.Context())
+			p.call(shared, shared, shared)
+			p.expect(waits, waits, waits)
+			if want == halted {
+				stop()
+			}
+			end()
+			stop()
+			p.expect(want, want, want)
+		})
+	}
+}
+
+func TestCallersWatchTheirContextAfterTheFirstIsAnswered(t *testing.T) {
+	runParty(t, func(p *party, _ func()) {
+		shared, end := context.WithCancel(p.t.Context())
+		p.call(shared, shared, shared)
+		p.answer(0, 1)
+		p.expect(0, waits, waits)
+		end()
+		p.expect(0, left, left)
 	})
 }
