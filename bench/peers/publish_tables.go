@@ -184,7 +184,7 @@ func headline(r bench.Report) string {
 		shares = append(shares, withInterval(share))
 	}
 	return byLoad(shown, columns...) + fmt.Sprintf(
-		"\nPaxon's rates over etcd/raft's, paired by round, are %s, with 95 %% intervals.\n"+
+		"\nRow by row, Paxon's paired ratios over etcd/raft are %s, with 95 %% intervals.\n"+
 			"In [this run](docs/benchmarks.md#results) of commit `%.12s`, %s.\n",
 		strings.Join(shares, ", "), r.Conditions.Commit, stolen(r.Conditions.Steal))
 }

@@ -58,7 +58,7 @@ func TestHeadline(t *testing.T) {
 | --- | --: | --: | --: | --: |
 | 8,192 | 1,220,000 | 612,000 | 7 | 14 |
 
-Paxon's rates over etcd/raft's, paired by round, are 2.00 (2.00–2.00), with 95 % intervals.
+Row by row, Paxon's paired ratios over etcd/raft are 2.00 (2.00–2.00), with 95 % intervals.
 In [this run](docs/benchmarks.md#results) of commit `+
 		"`abc`, other machines stole 4.2 % of the processor time.\n", headline(r))
 	for _, row := range []string{
