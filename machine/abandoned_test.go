@@ -102,10 +102,7 @@ func holdLoop(n *node.Node) (release func()) {
 	released := make(chan struct{})
 	n.Post(func() { <-released })
 	synctest.Wait()
-	return func() {
-		close(released)
-		synctest.Wait()
-	}
+	return func() { close(released) }
 }
 
 func TestCallersThatGiveUpLeaveNoContextBehind(t *testing.T) {
@@ -117,6 +114,7 @@ func TestCallersThatGiveUpLeaveNoContextBehind(t *testing.T) {
 		release := holdLoop(c.Node(1))
 		giveUp(context.WithValue(t.Context(), key{}, value), t, method, 1)
 		release()
+		synctest.Wait()
 		runtime.GC()
 		assert.Nil(t, kept.Value())
 	})
@@ -140,6 +138,7 @@ func TestACancelAfterTheStopDoesNotHideIt(t *testing.T) {
 		}
 		synctest.Wait()
 		release()
+		synctest.Wait()
 		c.Stop(1)
 		all.Wait()
 	})

@@ -27,10 +27,7 @@ func (c *cluster) doing(ctx context.Context, command string) <-chan error {
 // hold blocks the event loop of p1, so that the next commands share a parcel.
 func (c *cluster) hold() (release func()) {
 	c.do(c.at[1], "first", 1)
-	free := make(chan struct{})
-	c.Node(1).Post(func() { <-free })
-	synctest.Wait()
-	return func() { close(free) }
+	return holdLoop(c.Node(1))
 }
 
 func TestDoWaitsForEarlierCallbacksAndNotForLaterOnes(t *testing.T) {

@@ -40,7 +40,7 @@ type Registers struct {
 	built   chan struct{} // Closed once latest is the stored one, or the start has failed.
 	unbuilt error         // Why the parts could not be built. It is set before built is closed.
 	calls   sync.Pool
-	waiters waiters[caspaxos.Outcome]
+	waiters waiters
 }
 
 // changes hosts the parts of CASPaxos on the event loop. Its fields belong to the loop.

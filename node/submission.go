@@ -74,7 +74,8 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	} else {
 		s.tell(i, i+count, o)
 	}
-	if s.left -= count; s.left == 0 {
+	s.left -= count
+	if s.left == 0 {
 		s.loop.done += s.room
 		s.message, s.each, s.many = tob.Broadcast{}, emptied(s.each), nil
 		s.proof, s.room, s.open = proof{}, 0, 0
