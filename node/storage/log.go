@@ -69,7 +69,7 @@ func openLog(
 			fs: fs, dir: dir, size: opts.SegmentBytes, max: opts.Spares,
 			unfilled: opts.Unforced || opts.Volatile, direct: opts.direct,
 		},
-		files: &handles{fs: fs, dir: dir},
+		files: &handles{fs: fs, dir: dir, most: openSegments},
 		live:  r.live, first: r.first, active: &segment{},
 	}
 	l.fsyncs.origin = time.Now()

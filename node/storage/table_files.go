@@ -119,9 +119,14 @@ func (f tableFiles) bytesOf(counts func(name string) bool) (bytes int64, err err
 	return bytes, err
 }
 
+// acquire opens the file with the row of an instance. The caller gives it back to open.release.
+func (f tableFiles) acquire(open *handles, l uint64) (*handle, error) {
+	return open.acquireAt(l/fileRows, func() string { return f.pathOf(l) })
+}
+
 // read is rowTable.read for rows that are in a file. It also ends at the end of that file.
 func (f tableFiles) read(open *handles, from, to uint64, maxBytes int) (rows []row, err error) {
-	file, err := open.acquireAt(from/fileRows, func() string { return f.pathOf(from) })
+	file, err := f.acquire(open, from)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, f.missing(from)
 	} else if err != nil {
@@ -152,11 +157,17 @@ func (f tableFiles) read(open *handles, from, to uint64, maxBytes int) (rows []r
 	return taken.rows, nil
 }
 
+// readByPath is read from the file that has the path now.
+func (f tableFiles) readByPath(from, to uint64, maxBytes int) ([]row, error) {
+	open := &handles{fs: f.fs, most: 1}
+	rows, err := f.read(open, from, to, maxBytes)
+	return rows, closeAfter(err, open)
+}
+
 // readOne returns the row of an instance, for a start.
 func (f tableFiles) readOne(l uint64) (row, error) {
-	open := &handles{fs: f.fs}
-	rows, err := f.read(open, l, l+1, 0)
-	if err = closeAfter(err, open); err != nil {
+	rows, err := f.readByPath(l, l+1, 0)
+	if err != nil {
 		return row{}, err
 	}
 	return rows[0], nil
