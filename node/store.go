@@ -47,6 +47,7 @@ type store struct {
 
 	put        int                         // Bytes put since the last fsync began, 1 or more a record.
 	dones      []func()                    // Their callbacks.
+	begun      uint64                      // How many fsyncs have begun.
 	memory     process.Derived[[][]func()] // The memory of forcing.
 	forcing    [][]func()                  // The callbacks of each fsync in progress, in order.
 	spare      []func()
@@ -155,6 +156,7 @@ func (s *store) force(idle bool) (done bool) {
 	if s.put == 0 {
 		return false
 	}
+	s.begun++
 	if s.trial.leads != nil {
 		s.watchForTrial()
 	}

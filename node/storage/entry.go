@@ -26,9 +26,10 @@ const (
 // The kinds of entries that only tell the history's index what to do.
 const (
 	kindRow        = 128 // The batch of instance key was delivered, and is the value of a put.
-	kindRecordRows = 129 // The rows so far must be durable after the next force.
+	kindRecordRows = 129 // The rows so far must be durable after the next force, which is a checkpoint.
 	kindTruncate   = 130 // Batches below instance key are not needed.
 	kindBegin      = 131 // The history is empty, and goes on at instance key.
+	kindInclude    = 132 // As kindRecordRows, without a checkpoint.
 )
 
 // The spaces with a meaning here.
