@@ -50,7 +50,8 @@ type Header struct {
 	Variant string `json:"variant"`
 
 	// A history has the instances from First to Next − 1. Those below Decided are known to be decided. The
-	// process had accepted the others, and the cluster may have decided other values.
+	// process had accepted the others, and the cluster may have decided other values. The items of a store
+	// have Decided and Next too, if they come from the directory of an engine with instances.
 	First   register.Instance `json:"first,omitempty"`
 	Decided register.Instance `json:"decided,omitempty"`
 	Next    register.Instance `json:"next,omitempty"`
