@@ -2,6 +2,7 @@ package machine
 
 import (
 	"errors"
+	"sync"
 	"sync/atomic"
 
 	"paxon/machine/state"
@@ -18,10 +19,21 @@ type applier struct {
 	progress progress
 	wake     chan struct{} // Has a token if there may be work.
 
+	// replayed is closed once the history of the start is applied, or cannot be applied without a peer.
+	replayed  chan struct{}
+	endReplay func()
+	stored    register.Instance // That history ends before this instance.
+
 	// The command that is being applied. The instance is 0 while there is none.
 	instance atomic.Uint64
 	offset   atomic.Uint32
 	blocked  atomic.Pointer[BlockedError] // The last one that watch has found.
+}
+
+func (a *applier) init() {
+	a.wake = make(chan struct{}, 1)
+	a.replayed = make(chan struct{})
+	a.endReplay = sync.OnceFunc(func() { close(a.replayed) })
 }
 
 func (a *applier) signal() {
@@ -70,16 +82,21 @@ func (h *host) apply() {
 
 // applyFrom applies some instances, and reports whether more may be ready.
 func (h *host) applyFrom(l register.Instance) (more bool, err error) {
-	if first, next := h.node.Bounds(); l < first || l >= next {
+	a := &h.applier
+	first, next := h.node.Bounds()
+	if l < first || l >= a.stored {
+		a.endReplay()
+	}
+	if l < first || l >= next {
 		return false, nil
 	}
 	batches, err := h.node.Batches(l)
 	if _, unreadable := errors.AsType[*node.UnreadableError](err); unreadable {
+		a.endReplay()
 		return false, nil // The part fetches an image from behind that instance.
 	} else if err != nil {
 		return false, err
 	}
-	a := &h.applier
 	defer a.instance.Store(0)
 	for _, batch := range batches {
 		var outcomes []state.Outcome

@@ -1,7 +1,10 @@
 package machine_test
 
 import (
+	"bytes"
 	"context"
+	"io"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,6 +16,7 @@ import (
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/node/storage"
+	"paxon/process"
 	"paxon/register"
 )
 
@@ -116,5 +120,100 @@ func TestAFollowerNeedsItsImageOnceItHasTruncated(t *testing.T) {
 		require.NoError(t, c.Files(1).RemoveAll("p1/machine"))
 		c.Start(1)
 		require.Contains(t, giveUp(), stranded)
+	})
+}
+
+// Its database has lost all that no Sync has covered. The machine is slow, so Backup comes before the replay.
+func TestADurableSurvivorGivesAllCommandsOfASecondAgo(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		at := map[process.ID]*machine.Replica[*forgetful]{}
+		var disks [4]atomic.Value
+		open := func(n node.Config) (*node.Node, error) {
+			m := &forgetful{counter: newCounter(), synced: &disks[n.Process]}
+			m.before = func(machine.Command) { _ = wait.For(t.Context(), time.Millisecond) }
+			r, err := machine.Open(machine.Config{Node: n}, m)
+			if err != nil {
+				return nil, err
+			}
+			t.Cleanup(func() { _ = r.Close() })
+			at[n.Process] = r
+			return r.Node(), nil
+		}
+		c := nodetest.New(t, nodetest.Config{Open: open})
+		var last machine.Result
+		for range 30 {
+			var err error
+			last, err = at[3].Do(t.Context(), []byte("a"))
+			require.NoError(t, err)
+		}
+		require.NoError(t, wait.For(t.Context(), time.Second))
+		c.PowerFailure()
+		c.Start(3)
+		saved, err := at[3].Backup(t.Context(), io.Discard)
+		require.NoError(t, err)
+		require.Equal(t, last.At, saved)
+	})
+}
+
+// forgetful is a Durable machine that keeps only the mark of its last Sync.
+type forgetful struct {
+	*counter
+	written atomic.Value
+	synced  *atomic.Value
+}
+
+func (f *forgetful) Open() ([]byte, error) {
+	mark, _ := f.synced.Load().([]byte)
+	f.written.Store(mark)
+	return mark, nil
+}
+
+func (f *forgetful) Sync() error {
+	f.synced.Store(f.written.Load())
+	return nil
+}
+
+func (f *forgetful) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		b.Return(f.Apply(b.Command()))
+	}
+	f.written.Store(bytes.Clone(b.Mark()))
+}
+
+// The checkpoint of the snapshot is durable before the history has moved there.
+func TestSalvageRightAfterASnapshotIsInstalled(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.Stop(3)
+		c.do(c.at[1], "a", 2)
+		c.do(c.at[2], "a", 3)
+		c.truncate(1, 2)
+		first := c.status(1).First
+		c.Start(3)
+		for c.status(3).First < first {
+			c.pass(time.Millisecond)
+		}
+		c.PowerFailure()
+		s, err := node.OpenSurvivor("p3", storage.Options{FS: c.Files(3)})
+		require.NoError(c.t, err)
+		defer s.Close()
+		require.NoError(c.t, s.Check(c.ctx))
+		require.NoError(c.t, machine.CheckSnapshots(c.ctx, s))
+		require.GreaterOrEqual(c.t, s.Decided, first)
+		m := newCounter()
+		require.NoError(c.t, machine.Salvage(c.ctx, s, m))
+		require.Equal(c.t, map[string]int{"a": 3}, m.counts)
+	})
+}
+
+func TestSalvageAtAnAuxiliarySaysThatItHasNoState(t *testing.T) {
+	run(t, nodetest.Config{Variant: "cheap"}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.Kill()
+		s, err := node.OpenSurvivor("p2", storage.Options{FS: c.Files(2)})
+		require.NoError(c.t, err)
+		defer s.Close()
+		require.NoError(c.t, machine.CheckSnapshots(c.ctx, s))
+		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "keeps no history and no state")
 	})
 }
