@@ -13,6 +13,9 @@ import (
 
 // Check reads all data in the directory of a stopped process. The error names each damaged file.
 func Check(ctx context.Context, dir string, out io.Writer) (err error) {
+	if unstarted(dir) {
+		return checkUnstarted(ctx, dir, out)
+	}
 	s, err := node.OpenSurvivor(dir, storage.Options{})
 	if _, runs := errors.AsType[*storage.LockedError](err); runs {
 		return fmt.Errorf("%s is in use by a running process: take a backup, and stop it", dir)
@@ -23,10 +26,14 @@ func Check(ctx context.Context, dir string, out io.Writer) (err error) {
 	if err := errors.Join(s.Check(ctx), machine.CheckSnapshots(ctx, s)); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "%s: the records, the history and the snapshots of %v are whole\n",
+	report := fmt.Sprintf("%s: the records, the history and the snapshots of %v are whole\n",
 		dir, s.Identity.Process)
-	if why := s.Barred(); why != nil && err == nil {
-		_, err = fmt.Fprintf(out, "warning: %v\n", why)
+	if !s.Registers() {
+		report += fmt.Sprintf("decided %s\n", decided(s.Identity.Process, s.Decided))
 	}
+	if why := s.Barred(); why != nil {
+		report += fmt.Sprintf("warning: %v\n", why)
+	}
+	_, err = io.WriteString(out, report)
 	return err
 }

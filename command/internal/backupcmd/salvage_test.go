@@ -1,6 +1,7 @@
 package backupcmd
 
 import (
+	"bytes"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,17 +13,24 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/kv/host"
+	"paxon/node"
+	"paxon/node/backup"
 	"paxon/node/storage"
 	"paxon/process"
 )
 
-// stoppedStore returns the directory of a process of the engine ordered, with one key.
-func stoppedStore(t *testing.T) string {
+func storeConfig(t *testing.T, cluster, engine string) host.Config {
 	t.Helper()
-	config := host.Config{
-		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
-		Redis: "127.0.0.1:0", Engine: host.OrderedEngine, Log: "error", CommandTimeout: time.Minute,
+	return host.Config{
+		Cluster: cluster, Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
+		Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: time.Minute,
 	}
+}
+
+// stoppedStore returns the directory of a process of a store, with one key.
+func stoppedStore(t *testing.T, engine string) string {
+	t.Helper()
+	config := storeConfig(t, "shop", engine)
 	p, err := host.Open(config)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, p.Close()) }()
@@ -32,18 +40,61 @@ func stoppedStore(t *testing.T) string {
 	return config.Dir
 }
 
-func TestASurvivorOfOrderedShowsItsInstance(t *testing.T) {
+func TestEachCommandShowsHowFarASurvivorHasDecided(t *testing.T) {
 	t.Parallel()
-	var notes strings.Builder
-	b := &Backup{Dir: stoppedStore(t)}
-	require.NoError(t, b.Take(t.Context(), pipe, Streams{Out: io.Discard, Notes: &notes}))
-	require.Regexp(t, "1 item, as of instance [1-9]", notes.String())
-	require.NotContains(t, notes.String(), "warning")
+	for _, engine := range []string{host.OrderedEngine, "generalized"} {
+		var taken, verified, checked, notes strings.Builder
+		b, file := &Backup{Dir: stoppedStore(t, engine)}, filepath.Join(t.TempDir(), "backup")
+		require.NoError(t, b.Take(t.Context(), file, Streams{Out: &taken, Notes: &notes}))
+		require.Empty(t, notes.String())
+		require.Regexp(t, "1 item, as of instance [1-9]", taken.String())
+		require.NoError(t, Verify(t.Context(), file, Streams{Out: &verified, Notes: io.Discard}))
+		require.Equal(t, taken.String(), verified.String())
+		require.NoError(t, Check(t.Context(), b.Dir, &checked))
+		for _, out := range []string{taken.String(), checked.String()} {
+			require.Regexp(t, "(?m)^decided +up to instance [1-9]", out, engine)
+		}
+	}
+}
+
+func TestTheDecidedLineCountsNoVote(t *testing.T) {
+	var out strings.Builder
+	h := backup.Header{Kind: backup.Broadcast, Source: backup.Directory, First: 1, Decided: 41, Next: 57}
+	require.NoError(t, describe(&out, backup.Summary{Header: h}))
+	require.Contains(t, out.String(), "in the instances 1 to 56\ndecided  up to instance 40\n")
+}
+
+func TestVotesThatAreLeftOutGetAWarning(t *testing.T) {
+	require.Empty(t, leftOutWarning(&node.Survivor{Next: 11}))
+	require.Regexp(t, "before instance 11, .* up to instance 311: acknowledged writes may be missing",
+		leftOutWarning(&node.Survivor{Next: 11, Beyond: 311}))
+}
+
+func TestADirectoryIsCheckedBetweenItsRestoreAndItsFirstStart(t *testing.T) {
+	t.Parallel()
+	file, summary := piped(t, &Backup{Dir: stoppedStore(t, host.OrderedEngine)})
+	config := storeConfig(t, summary.Name("shop"), host.OrderedEngine)
+	require.Error(t, Check(t.Context(), config.Dir, io.Discard), "an empty one may lack its volume")
+	_, err := host.Restore(t.Context(), config, bytes.NewReader(file))
+	require.NoError(t, err)
+
+	var out strings.Builder
+	require.NoError(t, Check(t.Context(), config.Dir, &out))
+	require.Contains(t, out.String(), "it has no history; its snapshot is whole")
+	err = (&Backup{Dir: config.Dir}).Take(t.Context(), pipe, Streams{Out: io.Discard, Notes: io.Discard})
+	require.ErrorContains(t, err, "it has no history")
+
+	images, err := filepath.Glob(filepath.Join(config.Dir, "machine", "*.image"))
+	require.NoError(t, err)
+	require.NoError(t, os.Truncate(images[0], 30))
+	require.ErrorContains(t, Check(t.Context(), config.Dir, io.Discard), images[0])
+	require.NoError(t, os.Remove(images[0]))
+	require.ErrorContains(t, Check(t.Context(), config.Dir, io.Discard), "has no snapshot")
 }
 
 func TestASurvivorWithACorruptLogNamesOtherSources(t *testing.T) {
 	t.Parallel()
-	b := &Backup{Dir: stoppedStore(t)}
+	b := &Backup{Dir: stoppedStore(t, host.OrderedEngine)}
 	segments, err := filepath.Glob(filepath.Join(b.Dir, "log", "[0-9]*"))
 	require.NoError(t, err)
 	require.NotEmpty(t, segments)
