@@ -36,7 +36,9 @@ func TestTheLastDeliveryCostsOneFsyncAndThenNothing(t *testing.T) {
 
 func TestAProcessThatKeepsVotingPaysNoFsyncForItsHistory(t *testing.T) {
 	for _, load := range []struct{ fsync, pause time.Duration }{
-		{0, 300 * time.Millisecond}, {40 * time.Millisecond, 0}, {2 * time.Second, 0},
+		{0, 300 * time.Millisecond},
+		{40 * time.Millisecond, 0},
+		{2001 * time.Millisecond, 0}, // No tick falls between two of these fsyncs, when the disk is idle.
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			const messages = 40
