@@ -119,7 +119,7 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 			return config, err
 		}
 	}
-	if variant(config).Disks && len(config.Disks) == 0 {
+	if variant(config).Disks && len(config.Disks) == 0 && config.Memory == "" {
 		var err error
 		config.Disks, err = c.disks()
 		return config, err
