@@ -34,7 +34,8 @@ func existing(items map[string]kv.Item, see func(key string, item kv.Item) error
 	return nil
 }
 
-// Salvage is Items of a stopped process.
+// Salvage is Items of a stopped process. It reads the log, and not the votes for single commands. So it may
+// lack a change that the process has acknowledged, but not yet delivered.
 func Salvage(s *node.Survivor, see func(key string, item kv.Item) error) error {
 	r := newReplica()
 	if err := machine.SalvageFollower(context.Background(), s, r); err != nil {
