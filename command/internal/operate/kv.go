@@ -50,7 +50,7 @@ docs/store.md is the manual for clients.`,
 		"keep the storage and the configurations of the processes in the directory `DIR`")
 	f.IntVarP(&o.Port, "port", "p", 6379, "`PORT` of process 1 for clients")
 	f.BoolVar(&o.NoFsync, "no-fsync", false,
-		"do not wait for the disks: a crash of a machine may lose changes that were acknowledged")
+		"do not wait for the disks: a crash of a machine may lose any number of acknowledged changes")
 	f.StringVar(&o.Engine, "engine", "",
 		"replicate a new store by `ENGINE`: registers (the default), ordered, generalized, "+
 			"generalized=centered or generalized=unique")

@@ -26,7 +26,7 @@ process 1 of three:
 These keys are optional:
 
   listen: 0.0.0.0:7101      # where the other processes connect, if not at the address in peers
-  fsync: true               # false may lose acknowledged changes if a machine crashes
+  fsync: true               # with false, a crash of a machine may lose any change
   prepare: 2                # size of a prepare quorum, or lists of ids; by default a majority
   accept: [[1, 2], [1, 3], [2, 3]]   # the same for accept quorums; each meets every prepare quorum
   engine: registers         # or ordered, for transactions over several keys; or generalized
