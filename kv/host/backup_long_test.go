@@ -9,10 +9,30 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/kv"
 	"paxon/kv/host"
 	"paxon/node"
+	"paxon/node/backup"
 	"paxon/node/storage"
 )
+
+// recordedLifetime is what a backup has left of the lifetime of the key "session".
+func recordedLifetime(t *testing.T, file []byte) (left time.Duration) {
+	t.Helper()
+	_, err := backup.Read(t.Context(), bytes.NewReader(file), func(b *backup.Reader) error {
+		for item, err := range b.Items() {
+			require.NoError(t, err)
+			if item.Key == "session" {
+				v, err := kv.Decode(item.Value)
+				require.NoError(t, err)
+				left = v.TTL
+			}
+		}
+		return nil
+	})
+	require.NoError(t, err)
+	return left
+}
 
 // Each engine restores the backup of another one, and that of its own directory.
 func TestBackupAndRestore(t *testing.T) {
@@ -26,6 +46,8 @@ func TestBackupAndRestore(t *testing.T) {
 			var live bytes.Buffer
 			s, err := p.Backup(t.Context(), &live)
 			require.NoError(t, err)
+			leftAfter := client.PTTL(t.Context(), "session").Val()
+			require.GreaterOrEqual(t, recordedLifetime(t, live.Bytes()), leftAfter-time.Millisecond)
 			require.Equal(t, engine == host.OrderedEngine, s.Snapshot)
 			require.True(t, s.Snapshot || s.Entries > plainKeys+100, "the large set has parts")
 			ttl := restoreStore(t, s, live.Bytes(), engines[(i+1)%len(engines)], versioned)
@@ -39,6 +61,7 @@ func TestBackupAndRestore(t *testing.T) {
 			s, err = host.Salvage(t.Context(), survivor, &salvaged)
 			require.NoError(t, err)
 			require.NoError(t, survivor.Close())
+			require.Equal(t, time.Hour, recordedLifetime(t, salvaged.Bytes()))
 			require.Positive(t, restoreStore(t, s, salvaged.Bytes(), engine, versioned))
 		})
 	}

@@ -71,7 +71,8 @@ docs/backup.md is the manual.`,
 	f.StringVar(&b.Dir, "dir", "",
 		"read the `DIRECTORY` of a stopped process instead, and change nothing in it")
 	f.BoolVar(&b.Stale, "stale", false,
-		"take what a process of a broadcast cluster has now, without a quorum: messages may be missing")
+		"take what a process of a broadcast cluster has delivered, without a quorum: "+
+			"any number of later messages may be missing")
 	f.DurationVar(&b.Timeout, "timeout", 10*time.Second,
 		"how long a process of a broadcast cluster may take to catch up with a quorum")
 	f.BoolVar(&verify, "verify", false, "take no backup: read FILE, check all of it, and describe it")
