@@ -19,7 +19,7 @@ import (
 // BackupOptions are the settings of Node.Backup.
 type BackupOptions struct {
 	// Stale takes what this process has delivered, without a quorum. That includes all that it has
-	// acknowledged. Any number of messages that other processes have acknowledged may be missing.
+	// acknowledged, except in its last second before a crash. Any number of other messages may be missing.
 	Stale bool
 	// Wait is how long the process may take to catch up with a quorum, by default 10 s.
 	Wait time.Duration

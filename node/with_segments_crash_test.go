@@ -23,7 +23,7 @@ import (
 	"paxon/tob"
 )
 
-// inSharedMemory starts three processes on a segment, and lets p2 acknowledge some messages. It returns those.
+// inSharedMemory starts three processes on a segment, and returns some messages that p2 has acknowledged.
 // The directory of p2 is on a file system of the test, unless that is nil.
 func inSharedMemory(t *testing.T, variant string, second vfs.FS) (c *nodetest.Cluster, sent []string) {
 	t.Helper()

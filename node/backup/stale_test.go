@@ -4,16 +4,18 @@ import (
 	"bytes"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/tob"
 )
 
-// A process is cut off, and the others go on. Its stale backup has all of its deliveries, even that of the last
-// moment. The backup has no message that the process has only proposed, and none of those that it has missed.
+// A process is cut off, and the others go on. Its stale backup has all of its deliveries, even the last one.
+// A crash after a second takes none of them. The backup has no message that was only proposed, or was missed.
 func TestAStaleBackupHasExactlyWhatItsProcessHasDelivered(t *testing.T) {
 	for _, variant := range []string{"fall+spring", "winter", "crash-stop"} {
 		t.Run(variant, func(t *testing.T) {
@@ -28,14 +30,21 @@ func TestAStaleBackupHasExactlyWhatItsProcessHasDelivered(t *testing.T) {
 				}
 				want := send(old, leader, 5, "delivered")
 				old.Isolate(leader)
-				atOnce := stale()
+				backups := []taken{stale()}
 
 				proposed := tob.Broadcast{Payload: []byte("proposed")}
 				require.NoError(t, old.Node(leader).Submit(t.Context(), proposed, func(tob.Outcome) {}))
 				send(old, leader%3+1, 5, "missed")
-				later := stale()
+				backups = append(backups, stale())
 
-				for _, b := range []taken{atOnce, later} {
+				if variant != "crash-stop" {
+					require.NoError(t, wait.For(t.Context(), time.Second))
+					old.PowerFailure(leader)
+					old.Start(leader)
+					backups = append(backups, stale())
+				}
+
+				for _, b := range backups {
 					c := b.restore(t, nodetest.Config{Processes: 1})
 					require.Equal(t, want, history(t, c.Node(1)))
 				}
