@@ -53,16 +53,16 @@ func (h *historySync) wind() {
 func (h *historySync) tick() {
 	h.ticking = false
 	waits := h.included && h.store.begun == h.begun
-	diskIsBusy := h.forcing || len(h.store.forcing) > 0
+	// On a slow disk, a further fsync behind the one in progress would double the time of the next vote.
+	diskIsIdle := !h.forcing && len(h.store.forcing) == 0
 	switch {
-	case waits && diskIsBusy: // The disk is slow. A further fsync would double the time of the next vote.
-	case waits:
+	case waits && diskIsIdle:
 		h.force()
 	case h.fresh:
 		h.include()
 		h.fresh, h.included, h.begun = false, true, h.store.begun
 	default:
-		h.included = false
+		h.included = waits
 	}
 	h.wind()
 }

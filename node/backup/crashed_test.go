@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -73,30 +74,47 @@ func TestASurvivorHasAllThatItDeliveredASecondBeforeAPowerCut(t *testing.T) {
 	}
 }
 
-// The manual says that a disk keeps up if an fsync takes at most 150 ms.
-func TestTheSecondHoldsUnderLoadOnADiskThatJustKeepsUp(t *testing.T) {
-	for _, pause := range []time.Duration{0, 190 * time.Millisecond, 530 * time.Millisecond} {
-		for messages := 1; messages <= 12; messages++ {
-			synctest.Test(t, func(t *testing.T) {
-				var deliveries []time.Time
-				note := func(_ process.ID, c *node.Config) {
-					c.Deliver = func(node.Delivery) { deliveries = append(deliveries, time.Now()) }
-				}
-				c := nodetest.New(t, nodetest.Config{Processes: 1, Configure: note})
-				first := c.Broadcast(1, []byte("first")).Instance
-				c.DelayFsyncs(1, 150*time.Millisecond, 1)
-				for range messages {
-					c.Broadcast(1, []byte("m"))
-					pass(t, pause)
-				}
-				crash := time.Now()
-				c.PowerFailure()
-				if kept := int(survivor(t, c, 1).Decided - first); kept < len(deliveries) {
-					require.LessOrEqual(t, crash.Sub(deliveries[kept]), time.Second)
-				}
-			})
+// The bound is 0.7 s and the time of two fsyncs. That is a second on a disk that just keeps up.
+func TestTheBoundHoldsUnderLoadOnSlowDisks(t *testing.T) {
+	const ms = time.Millisecond
+	for _, fsync := range []time.Duration{150 * ms, 1100 * ms} {
+		for _, pause := range []time.Duration{40 * ms, 190 * ms, 530 * ms} {
+			for load := 1000 * ms; load < 6000*ms; load += 830 * ms {
+				synctest.Test(t, func(t *testing.T) {
+					require.LessOrEqual(t, oldestLoss(t, fsync, pause, load), 700*ms+2*fsync)
+				})
+			}
 		}
 	}
+}
+
+// oldestLoss cuts the power under load, and returns the age of the oldest delivery that the history of p3
+// lacks. Only p3 has a slow disk, so it goes on delivering during its fsyncs.
+func oldestLoss(t *testing.T, fsync, pause, load time.Duration) time.Duration {
+	t.Helper()
+	var deliveries []node.Delivery
+	var times []time.Time
+	note := func(id process.ID, c *node.Config) {
+		if id == 3 {
+			c.Deliver = func(d node.Delivery) {
+				deliveries, times = append(deliveries, d), append(times, time.Now())
+			}
+		}
+	}
+	c := nodetest.New(t, nodetest.Config{Configure: note})
+	c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+	c.DelayFsyncs(3, fsync, 1)
+	for begun := time.Now(); time.Since(begun) < load; pass(t, pause) {
+		c.Broadcast(1, []byte("m"))
+	}
+	crash := time.Now()
+	c.PowerFailure(3)
+	decided := survivor(t, c, 3).Decided
+	lost := slices.IndexFunc(deliveries, func(d node.Delivery) bool { return d.Position.Instance >= decided })
+	if lost < 0 {
+		return 0
+	}
+	return crash.Sub(times[lost])
 }
 
 func TestASurvivorHasEachDeliveryBeforeADurableVote(t *testing.T) {
