@@ -145,6 +145,7 @@ func TestADurableSurvivorGivesAllCommandsOfASecondAgo(t *testing.T) {
 			var err error
 			last, err = at[3].Do(t.Context(), []byte("a"))
 			require.NoError(t, err)
+			require.NoError(t, wait.For(t.Context(), 100*time.Millisecond)) // The first Sync comes soon.
 		}
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		c.PowerFailure()
