@@ -4,8 +4,6 @@ import (
 	"context"
 	"slices"
 	"sync"
-
-	"paxon/seasons/catalog"
 )
 
 // canDegrade reports whether the cluster serves, also without Q, and nothing else delays a write.
@@ -29,7 +27,7 @@ func (o *operator) degrade(s Step) {
 		o.crash(o.cluster.Kill, s.Q)
 	}
 	d := degradation{step: s, cluster: o.cluster, fsyncs: variantFsyncs}
-	if o.Variant == "" || o.Variant == catalog.Default {
+	if o.isDefault() {
 		d.fsyncs = usualFsyncs
 	}
 	var books sync.Mutex

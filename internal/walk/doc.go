@@ -58,6 +58,23 @@
 //	               the bound is 9 for registers, and 12 for another variant than the default
 //	OW22 Awake     in the whole step, an event loop waits for at most the time of one slow fsync
 //
+// After each kill and each power cut, the operator reads the directory as the offline commands do:
+//
+//	OW24 Rescues   the directory opens and passes the check; one without a history refuses only its batches;
+//	               its backup has each batch that the process delivered over a second before the crash, at
+//	               the same position; with the default variant, also each delivery before a durable vote;
+//	               all below Survivor.Decided is the true order, and no message comes twice;
+//	               of processes that crash at once, the manual's choice has all that another one delivered
+//	               before its last second
+//
+// That second does not run while a slow disk is busy: see account.age. A vote is known to be durable once a
+// write is acknowledged that no quorum could decide without the process. A replica that waits for a snapshot
+// owes its batches, and no state. The check may name only what the operator has damaged or deleted.
+//
+// Each walk has a last story that leads to the step Salvage. A process misses votes and catches up, a leader
+// is deposed with stale votes, or a newcomer copies. In that step, a Durable replica starts alone and calls
+// Backup. A start uses no votes, so only the second holds for that backup.
+//
 // One property judges the walk itself:
 //
 //	OW20 Walks     a drawn walk takes at least one step

@@ -176,7 +176,11 @@ func (o *operator) writeOnce(h *host, size int) error {
 	ctx, cancel := o.within(glance + o.passage(size))
 	defer cancel()
 	value := o.newValue()
+	acknowledged := o.watchVotes(h)
 	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))
+	if err == nil {
+		acknowledged()
+	}
 	o.note(answer{receipt{at, value}, h.id, err})
 	return err
 }
@@ -197,6 +201,8 @@ type answer struct {
 func (o *operator) note(a answer) {
 	if a.err == nil {
 		o.ledger.acknowledge(a.at, a.value)
+		o.measure(o.hosts[a.by]) // The answer may precede the call of DeliverBatch.
+		o.ledger.mark(o.witness.undelivered())
 	}
 	if errors.Is(a.err, node.ErrExpired) && !o.fewClients && o.origin == nil {
 		o.fail(Serves, "%v expires a client, and the table has room for all", a.by)

@@ -28,6 +28,7 @@ type ledger struct {
 	order        map[register.Instance]sight
 	places       map[string]tob.Position
 	acknowledged []receipt
+	marks        []mark
 }
 
 // sight is the values of an instance, and who has shown them first.

@@ -43,7 +43,8 @@ func (o *operator) leftOutWithoutStorage(s Step) string {
 		return ""
 	case !o.quiet() || o.now.Target != nil:
 		return "a process may end only when the operator knows who has a vote"
-	case lost >= o.variant.Crashes(len(members)):
+	case s.Do == Salvage && s.Q != 0 && lost+1 >= o.variant.Crashes(len(members)),
+		lost >= o.variant.Crashes(len(members)):
 		return "too few members would keep their votes"
 	}
 	return ""

@@ -57,6 +57,7 @@ type site struct {
 	founders int
 	hosts    map[process.ID]*host
 	ledger   *ledger
+	witness  *witness
 	shared   []string // The shared disks.
 
 	// now is the newest configuration that a process has shown.
@@ -88,12 +89,14 @@ type host struct {
 	address string
 	file    map[process.ID]string // The addresses in its file, nil before that is written.
 	program program               // Nil while it is down.
+	flipped []bit                 // The operator has flipped these bits in its files.
 
 	started  bool // It has run.
 	gone     bool // Its directory is deleted.
 	reused   bool // A newcomer has taken over its address.
 	wasDown  bool // It was stopped at some time, so it may be left behind.
 	missed   bool // It was down during a Flood.
+	emptied  bool // Its state was deleted, and it has had none since.
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
 	unmet    bool // It was a learner, and mayBeUnmet when a command added it, and was no member since.
@@ -179,7 +182,7 @@ func (o *operator) found(founders int, origin *saved) {
 	o.site = &site{
 		trial: &trial{TB: o.t}, origin: origin, founders: founders, hosts: map[process.ID]*host{},
 		ledger: newLedger(view{}), batches: map[uint64]string{}, variant: assumptions{v},
-		jobs: jobs{holders: map[uint64]process.ID{}},
+		jobs: jobs{holders: map[uint64]process.ID{}}, witness: newWitness(),
 	}
 	if origin != nil {
 		o.ledger, o.truncated = newLedger(origin.content), origin.content.first > 1
@@ -284,6 +287,7 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
 	}
 	c.Limits = node.Limits{Window: window, CheckpointBytes: o.scaled(2 * floodBytes), CheckpointBatches: 32}
+	o.observe(c)
 	if small(&c.Storage); o.Tended {
 		o.name(h, c)
 	}
@@ -320,13 +324,17 @@ func (o *operator) stop(h *host) {
 		o.ended(h, err)
 	}
 	h.release()
+	o.witness.stop(h.id)
 }
 
-// crash ends those of some processes that run, at once.
-func (o *operator) crash(how func(...process.ID), ids ...process.ID) {
+// crash ends those of some processes that run, at once. It judges their directories, and returns those that
+// have a history.
+func (o *operator) crash(how func(...process.ID), ids ...process.ID) []remains {
 	o.look()
 	ids = o.those(ids, (*host).runs)
+	debts := map[process.ID]debt{}
 	for _, id := range ids {
+		debts[id] = o.witness.owed(id)
 		o.hosts[id].fade() // All fall silent now, and the end of each may take long.
 	}
 	if len(ids) > 0 {
@@ -335,6 +343,7 @@ func (o *operator) crash(how func(...process.ID), ids ...process.ID) {
 	for _, id := range ids {
 		o.hosts[id].release()
 	}
+	return o.inspect(ids, debts)
 }
 
 // ended follows a process that has stopped by itself. Its log says that its directory may be deleted.
@@ -366,6 +375,8 @@ func (o *operator) look() {
 			continue
 		}
 		h.hasState = h.program.hasState(o.t.Context())
+		h.emptied = h.emptied && !h.hasState
+		o.measure(h)
 		o.see(h.status.Configuration)
 		for _, p := range h.status.Peers {
 			if p.Differs.First > 0 {

@@ -14,6 +14,7 @@ import (
 
 	"paxon/internal/wait"
 	"paxon/machine"
+	"paxon/machine/image"
 	"paxon/node"
 	"paxon/register"
 	"paxon/tob"
@@ -163,8 +164,24 @@ func (m *machines) restore(_ context.Context, c node.Config, b *saved) error {
 	return machine.Begin(m.config(c), b.reader())
 }
 
-func (*machines) salvage(context.Context, *node.Survivor) (*saved, error) {
-	return nil, errors.ErrUnsupported // machine.Salvage gives a state, and no backup for Begin.
+func (m *machines) salvage(ctx context.Context, s *node.Survivor) (*saved, error) {
+	version := m.config(node.Config{Process: s.Identity.Process}).Version
+	return m.save(func(w io.Writer) error { return machine.SalvageBackup(ctx, s, version, &list{}, w) })
+}
+
+// save keeps the backup that a function writes.
+func (m *machines) save(write func(io.Writer) error) (*saved, error) {
+	m.backups++
+	s := &saved{cluster: clusterName + strconv.Itoa(m.backups)}
+	if err := write(&s.file); err != nil {
+		return nil, err
+	}
+	var state list
+	_, err := image.Read(s.reader(), func(_ string, _ register.Instance, _ []byte, body io.Reader) error {
+		return state.Restore(body)
+	})
+	s.content = listed(state.values)
+	return s, err
 }
 
 func (r *replica) write(ctx context.Context, payload []byte) (tob.Position, error) {
@@ -181,13 +198,19 @@ func (r *replica) read(ctx context.Context) (v view, err error) {
 	return v, err
 }
 
-func (r *replica) backup(ctx context.Context) (s *saved, err error) {
-	r.backups++
-	s = &saved{cluster: clusterName + strconv.Itoa(r.backups)}
-	if s.content, err = r.read(ctx); err == nil {
-		_, err = r.Backup(ctx, &s.file)
+func (r *replica) backup(ctx context.Context) (*saved, error) {
+	if _, err := r.read(ctx); err != nil { // The replica catches up.
+		return nil, err
 	}
-	return s, err
+	return r.staleBackup(ctx)
+}
+
+// staleBackup asks no quorum.
+func (r *replica) staleBackup(ctx context.Context) (*saved, error) {
+	return r.save(func(w io.Writer) error {
+		_, err := r.Backup(ctx, w)
+		return err
+	})
 }
 
 func (r *replica) truncate(ctx context.Context) error {

@@ -88,6 +88,7 @@ func (o *operator) readFile(id process.ID, path string) []byte {
 
 // flip flips bits at a process that is down. A second call restores the files.
 func (o *operator) flip(id process.ID, bits []bit) {
+	o.hosts[id].flipped = append(o.hosts[id].flipped, bits...)
 	for _, b := range bits {
 		content := o.readFile(id, b.path)
 		content[b.at] ^= 4

@@ -125,7 +125,7 @@ func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	if seed%12 == 10 {
 		next = withDegrade(seed, next)
 	}
-	return judgeSteps(play(t, s, next))
+	return judgeSteps(play(t, s, withRescue(seed, next)))
 }
 
 // judgeSteps adds OW20 to the result of a drawn walk.

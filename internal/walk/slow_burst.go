@@ -14,6 +14,14 @@ import (
 func (o *operator) throttle(slow process.ID) {
 	throttle(o.cluster, slow)
 	o.throttled = true
+	c := o.cluster
+	for _, id := range c.Processes() {
+		if slow == 0 || slow == id {
+			o.witness.pace(id, func() int64 { return c.Written(id) })
+		} else {
+			o.witness.pace(id, nil)
+		}
+	}
 }
 
 // canBurst reports whether a disk is slow, the cluster serves, and no change is under way.

@@ -35,7 +35,7 @@ const (
 	Move                   // Stop P, announce a new address, and start it there. N = 1 announces first.
 	MoveAll                // Give all processes new addresses in their files. N = 1 swaps the old ones.
 	Backup                 // Take a backup at P.
-	Salvage                // Kill P, and take a backup from its directory.
+	Salvage                // Write N times. Crash P, and Q unless that is 0. Choose one of their backups.
 	Restore                // Begin a cluster of N founders on the last backup.
 	// These kinds are procedures, during which clients write.
 	Roll     // Restart all members, then P, which misses a backlog of N writes, and then Q.
@@ -97,16 +97,22 @@ type Step struct {
 	// Busy is the time by which a client's writes at At precede the step. With 0 no write is in flight.
 	Busy time.Duration
 	// Away is how long each process of a Cycle is down before a client writes. With 0 the cluster is idle.
+	// In a Salvage, it is the time from the last write to the crash.
 	Away time.Duration
 	// Fsync is the time of a slow fsync in a Degrade.
 	Fsync time.Duration
 	// SameMachine gives the newcomer of a Replace the address of P, which has lost its disk.
 	SameMachine bool
+	// Unplugged makes the crash of a Salvage a power cut, and not a kill.
+	Unplugged bool
+	// Deposed begins a Salvage by cutting the leader P off. P gets writes that it cannot decide. The N writes
+	// then go to another process.
+	Deposed bool
 }
 
 // String tells an operator what to do.
 func (s Step) String() string {
-	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.degradeWords(), s.command())
+	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.degradeWords(), s.salvageWords(), s.command())
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
 	}
@@ -166,7 +172,6 @@ func (s Step) fault() string {
 		Truncate: "truncate the history at all processes",
 		MoveAll:  "stop all processes, write " + addresses + " into all files, and start those that ran",
 		Backup:   "paxon backup --to " + who,
-		Salvage:  "kill -9 " + who + "; paxon backup --dir " + who,
 		Restore:  fmt.Sprintf("stop all processes; paxon restore the last backup at %d new founders", s.N),
 	}[s.Do]
 }

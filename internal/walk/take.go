@@ -5,8 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"paxon/node"
-	"paxon/node/storage"
 	"paxon/process"
 )
 
@@ -39,7 +37,7 @@ func (o *operator) possible(s Step) bool {
 	case Backup:
 		return o.served && runs && h.proven && slices.Contains(o.staying(), s.P) && h.able()
 	case Salvage:
-		return runs && h.proven && h.hasState && o.Subject != Machine && slices.Contains(o.now.Members, s.P)
+		return o.canSalvage(s)
 	case Restore:
 		return o.backup != nil
 	case Roll, Evict, Freeze, Leftover, Cycle, Overload:
@@ -118,7 +116,7 @@ func (o *operator) do(s Step, must bool) bool {
 		o.takeBackup(o.hosts[s.P])
 	case Salvage:
 		must = false
-		o.salvage(o.hosts[s.P])
+		o.salvage(s)
 	case Restore:
 		must = true
 		o.close()
@@ -176,6 +174,7 @@ func (o *operator) suffer(s Step) {
 		if err := files.RemoveAll(files.PathJoin(h.id.String(), "machine")); err != nil {
 			o.fail(Runs, "the state of %v cannot be deleted: %v", h.id, err)
 		}
+		h.emptied = true
 		o.start(h)
 	default:
 		o.crash(o.cluster.Kill, ids...)
@@ -274,20 +273,4 @@ func (o *operator) takeBackup(h *host) {
 	}
 	o.compare("the backup", b.content)
 	o.backup = b
-}
-
-// salvage takes a backup that may lack acknowledged writes. So only the restored cluster is compared with it.
-func (o *operator) salvage(h *host) {
-	if o.variant.forgets() || o.variant.Disks { // The directory holds no votes, so the manual says SIGTERM.
-		o.stop(h)
-	}
-	o.crash(o.cluster.Kill, h.id)
-	s, err := node.OpenSurvivor(h.id.String(), storage.Options{FS: o.cluster.Files(h.id)})
-	if err == nil {
-		o.backup, err = o.subject.salvage(o.t.Context(), s)
-		_ = s.Close() // Nothing was written.
-	}
-	if err != nil {
-		o.fail(Ends, "the directory of %v gives no backup: %v", h.id, err)
-	}
 }

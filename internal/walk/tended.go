@@ -130,8 +130,12 @@ func (o *operator) wait(since time.Time) {
 // pause holds up the event loops of some processes, and judges the others meanwhile.
 func (o *operator) pause(ids []process.ID) {
 	begun, over := time.Now(), make(chan struct{})
+	var resumes []func()
 	defer func() {
 		close(over)
+		for _, resume := range resumes {
+			resume()
+		}
 		for _, id := range ids {
 			o.hosts[id].paused = false
 		}
@@ -139,6 +143,7 @@ func (o *operator) pause(ids []process.ID) {
 	for _, id := range ids {
 		h := o.hosts[id]
 		h.program.Node().Post(func() { <-over })
+		resumes = append(resumes, o.witness.pause(id))
 		h.paused = true
 		h.fade()
 	}
