@@ -38,6 +38,16 @@ func TestAnyForceKeepsABatchThatIsNoVote(t *testing.T) {
 	}
 }
 
+func TestAnyForceKeepsABatchWhoseVoteIsReplaced(t *testing.T) {
+	fs := vfs.NewCrashableMem()
+	s := openTest(t, fs)
+	defer s.Close()
+	deliverVote(s, "voted")
+	s.PutValue(BatchSpace, 1, nil, []byte("late"), nil)
+	forced(t, s)
+	require.Equal(t, []string{"voted"}, historyAfterAPowerCut(t, fs))
+}
+
 // A record of rows in each force would make the log a fifth longer.
 func TestTheRowsOfVotesWaitForInclude(t *testing.T) {
 	fs := vfs.NewCrashableMem()
@@ -58,14 +68,14 @@ func TestTheRowsOfVotesWaitForInclude(t *testing.T) {
 // A flush needs further fsyncs, and stops a process whose directory is gone.
 func TestFewRowsInManyRecordsCauseNoFlush(t *testing.T) {
 	fs := vfs.NewCrashableMem()
-	s, err := Open(testDir, testIdentity, Options{FS: fs})
-	require.NoError(t, err)
+	s := openTest(t, fs)
 	defer s.Close()
 	for range 4 * flushForces {
-		s.History.Append([]byte("pulled"), false)
+		s.History.Append(patterned(1000, 1), false)
 		s.History.Include()
 		forced(t, s)
 	}
 	settle(s)
+	require.Greater(t, s.Stats().Segments, 2)
 	require.Empty(t, rowFiles(t, fs))
 }
