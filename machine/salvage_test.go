@@ -218,3 +218,19 @@ func TestSalvageAtAnAuxiliarySaysThatItHasNoState(t *testing.T) {
 		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "keeps no history and no state")
 	})
 }
+
+// Begin has left a snapshot there, which the acceptor never uses.
+func TestTheAcceptorOfARestoredClusterHasNoHistory(t *testing.T) {
+	backup, _, _ := backedUp(t)
+	begin := beginning(t, backup, map[process.ID]bool{1: true, 2: true, 3: true})
+	run(t, nodetest.Config{Variant: "roles=pal.pal.a"}, begin, func(c *cluster) {
+		c.do(c.at[1], "new", 1)
+		c.Kill()
+		s, err := node.OpenSurvivor("p3", storage.Options{FS: c.Files(3)})
+		require.NoError(c.t, err)
+		defer s.Close()
+		require.NoError(c.t, machine.CheckSnapshots(c.ctx, s))
+		require.EqualValues(c.t, 1, s.Decided)
+		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "keeps no history")
+	})
+}

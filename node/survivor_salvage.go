@@ -34,7 +34,7 @@ func (s *Survivor) salvage() (err error) {
 	s.Next = s.Decided
 	endsEarly, beginsLate := s.Decided < checkpoint.Next, s.First > checkpoint.Next
 	switch {
-	case endsEarly && s.hasImages(): // A crash has interrupted tob.TOB.Install.
+	case endsEarly && !onlyVotes && s.hasImages(): // A crash has interrupted tob.TOB.Install.
 		s.First, s.Decided = checkpoint.Next, checkpoint.Next
 	case endsEarly && s.Decided == 1 && (onlyVotes || !builtIn):
 		s.historyless = s.keepsNoHistory()
@@ -59,7 +59,8 @@ func (s *Survivor) keepsNoHistory() error {
 		s.Identity.Process)
 }
 
-// hasImages reports whether the process takes snapshots, as a replica or as a machine.Follower.
+// hasImages reports whether the process takes snapshots, as a replica or as a machine.Follower. An acceptor
+// has that folder only from machine.Begin.
 func (s *Survivor) hasImages() bool {
 	_, err := s.FS.Stat(s.FS.PathJoin(s.Dir, imagesName))
 	return err == nil

@@ -74,17 +74,40 @@ func TestASurvivorHasAllThatItDeliveredASecondBeforeAPowerCut(t *testing.T) {
 	}
 }
 
-// The bound is 0.7 s and the time of two fsyncs. That is a second on a disk that just keeps up.
+// The bound is a second on a disk that just keeps up. On a slower one it is 0.7 s and three fsyncs.
 func TestTheBoundHoldsUnderLoadOnSlowDisks(t *testing.T) {
 	const ms = time.Millisecond
-	for _, fsync := range []time.Duration{150 * ms, 1100 * ms} {
+	for fsync, bound := range map[time.Duration]time.Duration{150 * ms: time.Second, 250 * ms: 1450 * ms} {
 		for _, pause := range []time.Duration{40 * ms, 190 * ms, 530 * ms} {
 			for load := 1000 * ms; load < 6000*ms; load += 830 * ms {
 				synctest.Test(t, func(t *testing.T) {
-					require.LessOrEqual(t, oldestLoss(t, fsync, pause, load), 700*ms+2*fsync)
+					require.LessOrEqual(t, oldestLoss(t, fsync, pause, load), bound)
 				})
 			}
 		}
+	}
+}
+
+// Two votes come just before the history would join them. They keep the disk busy beyond the second tick.
+func TestTheBoundHoldsInItsWorstCase(t *testing.T) {
+	const ms = time.Millisecond
+	for fsync, bound := range map[time.Duration]time.Duration{150 * ms: time.Second, 180 * ms: 1240 * ms} {
+		synctest.Test(t, func(t *testing.T) {
+			c := nodetest.New(t, nodetest.Config{})
+			send(c, 1, 20, "before")
+			pass(t, 2*time.Second)
+			c.DelayFsyncs(3, fsync, 1)
+			old := c.Broadcast(1, []byte("old"))
+			c.AwaitDelivered(old, 3)
+			delivered := time.Now()
+			for _, pause := range []time.Duration{342 * ms, 2 * ms} {
+				pass(t, pause)
+				c.Broadcast(1, []byte("m"))
+			}
+			pass(t, bound-time.Since(delivered))
+			c.PowerFailure(3)
+			require.Greater(t, survivor(t, c, 3).Decided, old.Instance)
+		})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"paxon/machine"
 	"paxon/node"
+	"paxon/node/backup"
 	"paxon/node/storage"
 )
 
@@ -29,7 +30,7 @@ func Check(ctx context.Context, dir string, out io.Writer) (err error) {
 	report := fmt.Sprintf("%s: the records, the history and the snapshots of %v are whole\n",
 		dir, s.Identity.Process)
 	if !s.Registers() {
-		report += fmt.Sprintf("decided %s\n", decided(s.Identity.Process, s.Decided))
+		report += fmt.Sprintf("decided %s\n", decided(s.Header(backup.Broadcast)))
 	}
 	if why := s.Barred(); why != nil {
 		report += fmt.Sprintf("warning: %v\n", why)
