@@ -46,6 +46,9 @@ Kinds of fault:
              (variants that survive the crash of all processes)
   restore    a backup, and a new cluster on it, which adds a member if it can; the
              history goes on (not with crash-stop or --machine)
+  salvage    a lost majority, at the end of a history: kill -9 of all processes under
+             writes, a backup from the directory of one, and a new cluster on it (not
+             with crash-stop)
   disk-hang  one or two of the three shared disks hang at their next write, for one
              process or for all, for a time (variants with shared disks)
   disk-full  like disk-hang, but writes fail, for lack of permission; reads succeed
@@ -53,6 +56,15 @@ Kinds of fault:
 
 The table counts a fault of shared disks only if it shows in the status of a
 process. A leader that alone has lost two disks must give up the lead.
+
+A history ends with salvage unless its seed is a multiple of 3. With --faults
+salvage each history does. The survivor first misses some votes and catches up,
+if the others can do without it. The new cluster must have all that the survivor
+delivered over a second before the crash. With the default variant it must also
+have each delivery before a durable vote, unless the machine is Durable. What
+the backup calls decided must be the old order, and no message may come twice.
+That second does not pass while the survivor or its disk stalls. A line below
+the table says what was salvaged and lost, and how long the second took at most.
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
 good. With winter, no more processes lack their votes than it allows. A process

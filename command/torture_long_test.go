@@ -4,6 +4,7 @@ package command
 
 import (
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -51,6 +52,18 @@ func TestTortureMachine(t *testing.T) {
 	require.Zero(t, r.status, r.stderr)
 	for _, form := range []string{"memory", "durable"} {
 		require.Regexp(t, form+`( +│ +\d+){6}( │ +[1-9]\d*){4} │.* ok `, r.stdout)
+	}
+}
+
+// TestTortureSalvages wants a survivor that owes something, with each form of the machine and without one.
+// The even seeds have no small limits, whose checkpoints would hide a loss. Seed 8 crashes without a pause.
+func TestTortureSalvages(t *testing.T) {
+	for args, rows := range map[string]int{"--seed 8": 1, "--seed 2 --machine": 2} {
+		args += " --faults salvage --duration 100ms --clients 3 --dir " + t.TempDir()
+		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
+		require.Zero(t, r.status, r.stderr)
+		line := regexp.MustCompile(`SALVAGE of .*: 1 survivor had delivered \d+, and had to keep [1-9]`)
+		require.Len(t, line.FindAllString(r.stdout, -1), rows, r.stdout)
 	}
 }
 

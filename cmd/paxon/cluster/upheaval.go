@@ -49,11 +49,10 @@ func (l *Local) Restored(ctx context.Context, dir, file string) (*Local, error) 
 	if err != nil {
 		return nil, err
 	}
-	next, err := newLocal(l.executable, dir, header.Name(clusterName), l.variant, l.config.Processes)
+	next, err := l.Successor(dir, header)
 	if err != nil {
 		return nil, err
 	}
-	next.flags, next.lies = l.flags, l.lies
 	for id := 1; id <= l.config.Processes; id++ {
 		c := exec.CommandContext(ctx, l.executable, "restore", "--config", next.path(id, ".yaml"), file)
 		c.Env = slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "PAXON_") })
@@ -61,5 +60,15 @@ func (l *Local) Restored(ctx context.Context, dir, file string) (*Local, error) 
 			return nil, fmt.Errorf("the restore of p%d: %w: %s", id, err, said)
 		}
 	}
+	return next, nil
+}
+
+// Successor is Restored without "paxon restore". The caller prepares the directories of the founders.
+func (l *Local) Successor(dir string, origin backup.Header) (*Local, error) {
+	next, err := newLocal(l.executable, dir, origin.Name(clusterName), l.variant, l.config.Processes)
+	if err != nil {
+		return nil, err
+	}
+	next.flags, next.lies = l.flags, l.lies
 	return next, nil
 }

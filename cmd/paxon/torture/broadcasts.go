@@ -3,11 +3,14 @@ package torture
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
 
 	"paxon/client"
+	"paxon/history"
+	"paxon/tob"
 )
 
 // broadcasts is the workload of Round.
@@ -37,6 +40,36 @@ func (*broadcasts) room() uint64 { return mostRoom }
 func (*broadcasts) spoil(_ *member, fault func() error) error { return fault() }
 
 func (*broadcasts) copied(*member) bool { return true }
+
+func (*broadcasts) write(ctx context.Context, s *session, value string) (tob.Position, error) {
+	at, err := s.client.Broadcast(ctx, payloadOf(value))
+	if err != nil {
+		_, err = unknown(err)
+		return tob.Position{}, err
+	}
+	return at, nil
+}
+
+// tail leaves out the messages of liars, as the history does.
+func (r *broadcasts) tail(ctx context.Context, s *session, known []history.Entry) ([]history.Entry, error) {
+	from := tob.Position{Instance: 1}
+	if len(known) > 0 {
+		from = known[len(known)-1].At
+		from.Offset++
+	}
+	var entries []history.Entry
+	for d, err := range s.client.Deliveries(ctx, from, false) {
+		if client.Retryable(err) {
+			break
+		} else if err != nil {
+			return nil, err
+		}
+		if !slices.Contains(r.Liars, d.Client.Process) {
+			entries = append(entries, history.Entry{At: d.Position, Value: valueOf(d.Payload)})
+		}
+	}
+	return entries, nil
+}
 
 // settle is the phase without faults (TT2, TT3).
 func (r *broadcasts) settle(ctx context.Context) error {

@@ -8,7 +8,6 @@ import (
 
 	"paxon/cmd/paxon/torture/journal"
 	"paxon/history/journals"
-	"paxon/process"
 )
 
 // The storage of a replica must shrink to storageBytes, and entryBytes for each entry of its journal (SM5).
@@ -115,20 +114,6 @@ func (c *closer) absence(ctx context.Context, alive []*member) error {
 		return back()
 	}
 	return nil
-}
-
-// dispensable reports whether the cluster makes progress without a process. If so, it counts as crashed.
-func (c *closer) dispensable(absent *member) bool {
-	var all, rest []process.ID
-	for _, m := range c.members {
-		if m.alive() || c.Spares == 0 { // With spares, a process that is gone is no member.
-			all = append(all, m.id)
-		}
-		if m != absent && m.alive() && !slices.Contains(c.Liars, m.id) {
-			rest = append(rest, m.id)
-		}
-	}
-	return c.Variant.Progresses(all, rest) && c.mayCrash(absent.id)
 }
 
 // flood sends more bytes than a storage may keep. Then each replica must shrink, while commands go on.

@@ -29,9 +29,18 @@
 //	TT11 Back         a process that has lost its vote by a restart becomes ready without an operator; from
 //	                  then on the cluster survives the crash of another one
 //	TT12 Yields       a leader that alone has lost a majority of the shared disks gives up the lead
+//	TT13 Salvaged     a cluster that is restored from the directory of one crashed survivor has, in the same
+//	                  order, all that the survivor delivered over a second before the crash, if its disk kept
+//	                  up; with the default variant it also has each delivery before a durable vote
+//	TT14 Faithful     what that backup calls decided is the order of the old cluster; no message comes twice
 //
 // Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again
 // after it. So a backup has all that a client has seen.
+//
+// Salvage follows the second phase, and its calls are not in the history. The second of TT13 passes only
+// while the survivor answers and its disk keeps up. So a stall delays the crash, and waives no check.
+// The survivor has no file that Damage has left behind, unless all processes have one. Only then may the
+// backup refuse the directory as corrupt, and the round does not count the fault.
 //
 // With Config.Liars, TT1 to TT3 and TT5 hold for the correct processes. Named clients then sign.
 //
@@ -42,9 +51,9 @@
 // In a MachineRound the processes run package journal. Clients send commands, with and without sessions, and
 // read after each. One replica at a time may lose its state, until it has answered a read again.
 //
-// TT4, TT6 and TT9 to TT12 hold as above. After the faults, each replica must answer a command and a read.
-// Package history/journals judges SM1 to SM4. The round judges one more property, if the variant can do
-// without a replica:
+// TT4, TT6 and TT9 to TT14 hold as above, but the votes of a Durable machine add nothing to TT13. After the
+// faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4. The
+// round judges one more property, if the variant can do without a replica:
 //
 //	SM5 Alone  one replica stays down while the others apply more than 6 MiB of commands; the directory of
 //	           each must then shrink to less than it has applied meanwhile

@@ -47,6 +47,10 @@ const (
 	// Restore takes a backup, destroys the cluster, and begins a new one on the backup. That one adds a
 	// member if it can. A MachineRound lacks this fault.
 	Restore Kind = "restore"
+	// Salvage ends a round after its other checks. It kills all processes, and begins a new cluster on the
+	// backup from the directory of one. A round lacks it if the seed is a multiple of 3, unless it is the
+	// only kind.
+	Salvage Kind = "salvage"
 	// DiskHang makes shared disks hang at their next write, for one process or for all, for a time.
 	DiskHang Kind = "disk-hang"
 	// DiskFull is like DiskHang, but writes fail and reads succeed.
@@ -61,7 +65,7 @@ func (k Kind) Shared() bool { return k == DiskHang || k == DiskFull || k == Disk
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
 	return []Kind{
-		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore,
+		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore, Salvage,
 		DiskHang, DiskFull, DiskGone,
 	}
 }

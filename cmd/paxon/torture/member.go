@@ -59,6 +59,7 @@ type member struct {
 	leaves bool // An edit removes it, so it may end by itself.
 	// inOrder is the last start that was stopped in order, 0 if the storage was changed afterwards.
 	inOrder int
+	scarred bool // It has started with a damaged file, which was not put back.
 }
 
 // enlist starts a spare.
@@ -228,6 +229,19 @@ func (m *member) damaged() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.inOrder = 0
+}
+
+// scar records that the process has started with a damaged file.
+func (m *member) scar() {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.scarred = true
+}
+
+func (m *member) isScarred() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.scarred
 }
 
 // fill limits the size of the files of the current session. It returns that session, nil if there is none

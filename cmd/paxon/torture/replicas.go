@@ -14,6 +14,7 @@ import (
 	"paxon/history"
 	"paxon/history/journals"
 	"paxon/machine"
+	"paxon/tob"
 )
 
 // Events counts the work of the replicas of a MachineRound. The first three are sampled, so they are lower
@@ -56,7 +57,7 @@ func MachineRound(ctx context.Context, config Config) (Report, error) {
 	}
 	defer r.http.CloseIdleConnections()
 	err := r.run(ctx, r)
-	report := Report{Journal: r.journal, Events: r.events, Faults: r.faults}
+	report := Report{Journal: r.journal, Events: r.events, Faults: r.faults, Loss: r.loss}
 	if err != nil {
 		return report, err // The check needs the final journal.
 	}
@@ -67,7 +68,7 @@ func MachineRound(ctx context.Context, config Config) (Report, error) {
 		err = &ViolationError{Verdict: history.Undecided}
 	case history.OK:
 	}
-	return report, err
+	return report, errors.Join(err, r.lossErr)
 }
 
 func (r *replicas) clients() (all []func(context.Context) error) {
@@ -135,6 +136,25 @@ func (r *replicas) copied(stopped *member) bool {
 		reply, err := journal.Call(ctx, r.http, s.machine.URL(), journal.Request{Kind: journals.Read})
 		return err == nil && reply.Outcome == journals.Done
 	})
+}
+
+func (r *replicas) write(ctx context.Context, s *session, value string) (tob.Position, error) {
+	q := journal.Request{Kind: journals.Do, Command: payloadOf(value)}
+	reply, err := journal.Call(ctx, r.http, s.machine.URL(), q)
+	if reply.Outcome != journals.Done {
+		return tob.Position{}, err
+	}
+	return reply.At, err
+}
+
+func (r *replicas) tail(ctx context.Context, s *session, known []history.Entry) ([]history.Entry, error) {
+	q := journal.Request{Kind: journal.Tail, From: len(known)}
+	reply, err := journal.Call(ctx, r.http, s.machine.URL(), q)
+	var entries []history.Entry
+	for _, e := range reply.Entries {
+		entries = append(entries, history.Entry{At: e.At, Value: e.Value})
+	}
+	return entries, err
 }
 
 // request is a journal.Request whose command is given by its value.

@@ -17,7 +17,9 @@ import (
 	"paxon/history"
 	"paxon/history/journals"
 	"paxon/process"
+	"paxon/register"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // Config configures a round.
@@ -56,6 +58,11 @@ type Config struct {
 	// Restore prepares a new cluster on a backup, with as many founders and spares. It updates the
 	// configuration as Move does. Without it there is no fault Restore.
 	Restore func(ctx context.Context, c *Config, backup io.Reader) error
+	// Salvage writes the backup of a process while all are down, as an operator does. The backup calls the
+	// instances below the result decided. The fault Salvage needs this function, Restore and Files.
+	Salvage func(ctx context.Context, survivor process.ID, backup io.Writer) (register.Instance, error)
+	// Durable says that the processes of a MachineRound run the Durable form, whose backup uses no votes.
+	Durable bool
 	// Progress is called from time to time with the time since the round began; it may be nil.
 	Progress func(time.Duration)
 }
@@ -68,6 +75,7 @@ type Report struct {
 	// Journal replaces History in the report of a MachineRound, which alone has Events.
 	Journal journals.History
 	Events  Events
+	Loss    Loss // Of the fault Salvage.
 }
 
 // ViolationError is a history that total order broadcast does not allow, or that could not be decided in
@@ -113,6 +121,10 @@ type workload interface {
 	spoil(m *member, fault func() error) error
 	// copied reports whether the other processes can make up for the state of one that is stopped.
 	copied(stopped *member) bool
+	// write sends a message that the history does not record. The position is zero without an answer.
+	write(ctx context.Context, s *session, value string) (tob.Position, error)
+	// tail returns what a process has delivered after some known messages. It needs no quorum.
+	tail(ctx context.Context, s *session, known []history.Entry) ([]history.Entry, error)
 }
 
 // round is one round as it runs.
@@ -124,6 +136,8 @@ type round struct {
 	operator operator
 	breaking sync.Mutex // Held during a fault of shared disks.
 	long     int        // The size of the longest messages on thin links, else 0.
+	loss     Loss       // The result of the fault Salvage.
+	lossErr  error      // The failure of that fault, which leaves the history whole.
 
 	mu      sync.Mutex
 	faults  map[Kind]int
@@ -142,16 +156,16 @@ func Round(ctx context.Context, config Config) (Report, error) {
 // judge runs the round, and checks its history of broadcasts.
 func (r *round) judge(ctx context.Context, work workload) (Report, error) {
 	err := r.run(ctx, work)
-	report := Report{History: r.recorder.all(), Faults: r.faults}
+	report := Report{History: r.recorder.all(), Faults: r.faults, Loss: r.loss}
 	if ctx.Err() != nil {
-		return report, err
+		return report, cmp.Or(err, r.lossErr)
 	}
 	var wrong error
 	report.Result, wrong = history.Check(report.History, r.Check)
 	if wrong == nil && report.Result.Verdict != history.OK {
 		wrong = &ViolationError{report.Result.Verdict, report.Result.Reason}
 	}
-	return report, errors.Join(wrong, err)
+	return report, errors.Join(wrong, err, r.lossErr)
 }
 
 func newRound(config Config) *round {
@@ -170,7 +184,12 @@ func (r *round) run(ctx context.Context, work workload) error {
 		return err
 	}
 	err := work.settle(ctx)
-	return cmp.Or(context.Cause(ctx), err)
+	if err = cmp.Or(context.Cause(ctx), err); err != nil || !r.endsInSalvage() {
+		return err
+	}
+	r.loss, err = r.loseMajority(ctx)
+	r.lossErr = cmp.Or(context.Cause(ctx), err)
+	return nil
 }
 
 // correct returns the processes that do not lie.
@@ -201,9 +220,9 @@ func (r *round) startAll(ctx context.Context, fail context.CancelCauseFunc) erro
 // suffer is the phase with faults. It returns when all faults and the last calls have ended.
 func (r *round) suffer(ctx context.Context) error {
 	clients, random := r.work.clients(), rand.New(rand.NewPCG(r.Seed, 0))
-	kinds := r.Faults
+	kinds := slices.DeleteFunc(slices.Clone(r.Faults), func(k Kind) bool { return k == Salvage })
 	if r.Disks == nil {
-		kinds = slices.DeleteFunc(slices.Clone(kinds), Kind.Shared)
+		kinds = slices.DeleteFunc(kinds, Kind.Shared)
 	}
 	for _, e := range r.eras(schedule(random, kinds, len(r.members), r.Duration)) {
 		if err := r.endure(ctx, e, clients); err != nil {
@@ -289,8 +308,8 @@ func (r *round) hit(ctx, faulty context.Context, m *member, f fault) error {
 	case Limp:
 		r.limp(faulty, m, f.lasts)
 		return nil
-	case Move, Restore:
-		return nil // They end an era.
+	case Move, Restore, Salvage:
+		return nil // They end an era, or the round.
 	case Partition, Delay:
 	}
 	return r.disturb(faulty, f)
@@ -332,6 +351,20 @@ func (r *round) mayCrash(id process.ID) bool {
 	}
 	r.crashed = crashed
 	return true
+}
+
+// dispensable reports whether the cluster makes progress without a process. If so, it counts as crashed.
+func (r *round) dispensable(absent *member) bool {
+	var all, rest []process.ID
+	for _, m := range r.members {
+		if m.alive() || r.Spares == 0 { // With spares, a process that is gone is no member.
+			all = append(all, m.id)
+		}
+		if m != absent && m.alive() && !slices.Contains(r.Liars, m.id) {
+			rest = append(rest, m.id)
+		}
+	}
+	return r.Variant.Progresses(all, rest) && r.mayCrash(absent.id)
 }
 
 // crash kills a process, and starts it again if the variant recovers.

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"os"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -96,33 +97,41 @@ func (r *round) restore(ctx context.Context, random *rand.Rand) error {
 	if err != nil {
 		return err
 	}
-	for i, m := range r.members {
+	for _, m := range r.members {
 		m.kill(true)
-		m.renew(i >= r.Processes)
 		if r.Files != nil {
 			if err := os.RemoveAll(r.Files(m.id).Storage); err != nil {
 				return err
 			}
 		}
 	}
-	r.crashed, r.operator.used = nil, 0
-	if err := r.Restore(ctx, &r.Config, &backup); err != nil {
-		return err
-	}
-	if err := r.startAgain(ctx); err != nil {
+	if err := r.beginOn(ctx, &backup); err != nil {
 		return err
 	}
 	return r.grow(ctx, random)
 }
 
+// beginOn starts a new cluster on a backup. All processes must be down.
+func (r *round) beginOn(ctx context.Context, backup io.Reader) error {
+	for i, m := range r.members {
+		m.renew(i >= r.Processes)
+	}
+	r.crashed, r.operator.used = nil, 0
+	if err := r.Restore(ctx, &r.Config, backup); err != nil {
+		return err
+	}
+	return r.startAgain(ctx)
+}
+
+// learners returns the correct processes that belong to the cluster and deliver.
+func (r *round) learners() []*member {
+	unable := func(m *member) bool { return !m.alive() || !r.Variant.Roles.Learns(m.id) }
+	return slices.DeleteFunc(r.correct(), unable)
+}
+
 // backUp asks a correct process for a backup. It returns what is amiss, or nothing.
 func (r *round) backUp(to *bytes.Buffer, random *rand.Rand) (amiss string) {
-	var able []*member
-	for _, m := range r.correct() {
-		if m.alive() && r.Variant.Roles.Learns(m.id) {
-			able = append(able, m)
-		}
-	}
+	able := r.learners()
 	var s *session
 	if len(able) > 0 {
 		s = able[random.IntN(len(able))].enter()
@@ -170,4 +179,5 @@ func (m *member) renew(spare bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.gone, m.leaves, m.inOrder = spare, false, 0
+	m.scarred = false
 }

@@ -17,9 +17,12 @@ import (
 // must reach no other program there. A set has a listener for each link, so a long history cannot keep all.
 const keptProxies = 3
 
-// site is the processes and the network of one history. The faults move and restore replace them.
+// site is the processes and the network of one history. The faults move, restore and salvage
+// replace them.
 type site struct {
 	dir        string
+	program    cli.Program
+	form       string // Of the machine, empty for none.
 	local      *cluster.Local
 	rate       bandwidth.Rate
 	namespaces *torture.Namespaces // Nil with proxies.
@@ -99,7 +102,12 @@ func (s *site) restore(ctx context.Context, c *torture.Config, backup io.Reader)
 	}); err != nil {
 		return err
 	}
-	if s.local, err = s.local.Restored(ctx, dir, file); err != nil {
+	if s.form == "" {
+		s.local, err = s.local.Restored(ctx, dir, file)
+	} else {
+		err = s.beginMachines(ctx, dir, file, c.Processes)
+	}
+	if err != nil {
 		return err
 	}
 	return s.prepare(c)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
 
 	"paxon/history/journals"
 	"paxon/machine"
@@ -16,6 +17,7 @@ import (
 const (
 	Session journals.Kind = "session" // It opens a session.
 	Whole   journals.Kind = "whole"   // A read that returns all entries.
+	Tail    journals.Kind = "tail"    // The entries from Request.From on. It needs no quorum.
 )
 
 // Path is the beginning of a request's path. The kind follows.
@@ -26,13 +28,14 @@ type Request struct {
 	Kind    journals.Kind
 	Command []byte // Of Do.
 	Ticket  string // Of Do in a session.
+	From    int    // Of Tail: the index of the first entry.
 }
 
 // Reply is the answer to a Request.
 type Reply struct {
 	journals.Answer
 	Ticket  string           // The next one of the session, empty if that has expired.
-	Entries []journals.Entry // Of Whole.
+	Entries []journals.Entry // Of Whole and Tail.
 	Status  machine.Status   // Of View.
 	Error   string           // The reason for another outcome than Done.
 	Wrong   bool             // No fault explains the error.
@@ -41,7 +44,8 @@ type Reply struct {
 // Call sends a request to the server at a URL. A call without a reply has the outcome Unknown. The error is
 // one that no fault explains.
 func Call(ctx context.Context, c *http.Client, server string, q Request) (reply Reply, err error) {
-	address := server + Path + string(q.Kind) + "?ticket=" + url.QueryEscape(q.Ticket)
+	query := url.Values{"ticket": {q.Ticket}, "from": {strconv.Itoa(q.From)}}
+	address := server + Path + string(q.Kind) + "?" + query.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(q.Command))
 	if err != nil {
 		return Reply{}, err

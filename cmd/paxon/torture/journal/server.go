@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strconv"
 	"time"
 
 	"paxon/history/journals"
@@ -55,6 +56,8 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	mux.Handle("GET /", routes)
 	mux.Handle("POST /v1/members", routes)
 	mux.HandleFunc("POST "+Path+"{kind}", s.serve)
+	mux.HandleFunc("POST "+Path+string(Tail), s.serveTail)
+	mux.HandleFunc("GET "+backupPath, s.serveBackup)
 	s.Handler = mux
 	return s, nil
 }
@@ -101,6 +104,17 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write(encode(reply)) // The client may be gone.
 }
 
+func (s *Server) serveTail(w http.ResponseWriter, r *http.Request) {
+	from, _ := strconv.Atoi(r.URL.Query().Get("from")) // Without a number it is 0.
+	reply := Reply{Answer: journals.Answer{Outcome: journals.Done}}
+	s.replica.View(func(j journal) {
+		if entries := j.content().entries; 0 <= from && from < len(entries) {
+			reply.Entries = entries[from:]
+		}
+	})
+	_, _ = w.Write(encode(reply)) // The client may be gone.
+}
+
 func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte, reply *Reply) (err error) {
 	seen := false
 	see := func(j journal) {
@@ -127,7 +141,7 @@ func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte,
 		}
 		return err
 	}
-	return fmt.Errorf("request %.20q: expected do, read, whole, view or session", kind)
+	return fmt.Errorf("request %.20q: expected do, read, whole, tail, view or session", kind)
 }
 
 // do applies a command, in a session if the reply has a ticket.
