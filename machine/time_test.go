@@ -15,6 +15,7 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/hidden"
 	"paxon/machine"
 	"paxon/node/api"
 	"paxon/node/nodetest"
@@ -36,7 +37,9 @@ func (k *clocks) prepare(c *machine.Config, m *counter) {
 	k.first = 1
 	k.builds.prepare(c, m)
 	id := c.Node.Process
-	if c.Clock = func() time.Time { return time.Now().Add(time.Duration(k.off[id].Load())) }; k.without[id] {
+	off := func() time.Duration { return time.Duration(k.off[id].Load()) }
+	hidden.Set(&c.Node, off) // The host reads the same wall clock.
+	if c.Clock = func() time.Time { return time.Now().Add(off()) }; k.without[id] {
 		c.Clock = nil
 	}
 	c.Node.Logger.(*logrus.Logger).AddHook(&k.said)
@@ -76,6 +79,39 @@ func TestTheTimeFollowsTheClocksThatThereAre(t *testing.T) {
 		_, err := c.at[2].RewindTime(c.ctx)
 		require.ErrorContains(c.t, err, "without a Clock")
 	})
+}
+
+func TestACorrectedClockDoesNotMoveTheTime(t *testing.T) {
+	for _, down := range [][]process.ID{nil, {1}} {
+		k := &clocks{}
+		k.set(-8*time.Hour, 3)
+		run(t, nodetest.Config{}, k.prepare, func(c *cluster) {
+			k.stamps(c, 3, 0)
+			c.pass(time.Second)
+			for _, id := range down {
+				c.Kill(id)
+			}
+			k.set(0, 3)
+			k.stamps(c, 3, 0)
+			c.pass(2 * time.Second)
+			k.stamps(c, 3, 0)
+			require.Zero(c.t, c.status(3).ClockOffset)
+		})
+	}
+}
+
+func TestTheTimeFollowsClocksThatStepTogether(t *testing.T) {
+	for _, down := range [][]process.ID{nil, {1}} {
+		k := &clocks{}
+		run(t, nodetest.Config{}, k.prepare, func(c *cluster) {
+			k.stamps(c, 3, 0)
+			for _, id := range down {
+				c.Kill(id)
+			}
+			k.set(8*time.Hour, 1, 2, 3)
+			k.stamps(c, 3, 8*time.Hour)
+		})
+	}
 }
 
 func TestATimeThatIsAheadHasAWayBack(t *testing.T) {

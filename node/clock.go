@@ -142,26 +142,3 @@ func (h *timers) Pop() any {
 	s[last], *h, t.index = nil, s[:last], -1
 	return t
 }
-
-// stopwatch implements process.Monotonic. It belongs to the loop.
-type stopwatch struct {
-	*clock
-	last    time.Time
-	elapsed time.Duration // Until last.
-}
-
-func newStopwatch(post func(call func())) *stopwatch {
-	return &stopwatch{clock: newClock(post), last: time.Now()}
-}
-
-// Now follows Go's monotonic clock, which may stand still while the machine is suspended. So it follows the
-// wall clock where that has advanced by clearly more. A step of the wall clock can only end a lease early.
-func (s *stopwatch) Now() time.Duration {
-	now := time.Now()
-	passed := now.Sub(s.last)
-	if wall := now.Round(0).Sub(s.last); wall > passed+time.Millisecond {
-		passed = wall
-	}
-	s.last, s.elapsed = now, s.elapsed+passed
-	return s.elapsed
-}

@@ -47,7 +47,7 @@ func TestARiderJoinsATimerOfItsLength(t *testing.T) {
 	for phase := time.Millisecond; phase < period; phase += 7 * time.Millisecond {
 		synctest.Test(t, func(t *testing.T) {
 			in := begun(always)
-			s := newStopwatch(postTo(in))
+			s := newStopwatch(postTo(in), nil)
 			var beats, ticks []time.Time
 			var beat, tick func()
 			beat = func() { beats = append(beats, time.Now()); s.After(period, beat) }

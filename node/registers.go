@@ -207,7 +207,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: registersNet{r.loop.network, r.loop}, Incarnation: r.storage.Incarnation(),
-		Clock: newStopwatch(r.loop.rang), Rand: newRand(), Ordered: r.answersProbes,
+		Clock: newStopwatch(r.loop.rang, nil), Rand: newRand(), Ordered: r.answersProbes,
 	}
 	s := r.loop.store
 	if s != nil {

@@ -57,6 +57,12 @@ type Clock interface {
 
 // Monotonic is a Clock that also tells the time. A timer may fire late, so only Now can show that a duration
 // has not passed yet.
+//
+// On a real host, Now follows each forward step of the wall clock, because a suspended machine looks the
+// same. So a duration may seem longer than it was, by any amount. That ends a lease in time, but a part must
+// bound what it derives from one measurement. Now cannot tell whether the wall clock has jumped. For that, the
+// clock of a real host has a further method, Steady() time.Duration. It follows no step, and may miss a
+// suspension.
 type Monotonic interface {
 	Clock
 	// Now is the time since an origin in the past, which is fixed for an incarnation. It never decreases.
@@ -119,3 +125,11 @@ type timekeeper struct {
 }
 
 func (k timekeeper) Now() time.Duration { return k.tells.Now() }
+
+// Steady is that of the wrapped clock, or else its Now.
+func (k timekeeper) Steady() time.Duration {
+	if c, ok := k.tells.(interface{ Steady() time.Duration }); ok {
+		return c.Steady()
+	}
+	return k.Now()
+}

@@ -147,9 +147,13 @@ func (p *Part) readClock() (own time.Duration, jumped bool) {
 	return own, (p.clocks.offset - before).Abs() > clockTolerance
 }
 
-// elapsed is the monotonic time. A host without one counts intervals.
+// elapsed is the monotonic time. It checks the wall clock, so it must not follow that, as Now does on a real
+// host. A host without any time counts intervals.
 func (p *Part) elapsed() time.Duration {
-	if c, ok := p.clock.(process.Monotonic); ok {
+	switch c := p.clock.(type) {
+	case interface{ Steady() time.Duration }:
+		return c.Steady()
+	case process.Monotonic:
 		return c.Now()
 	}
 	return time.Duration(p.clocks.ticks) * p.interval
