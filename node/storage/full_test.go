@@ -121,6 +121,7 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 				n, err := appendUpTo(s, 1000)
 				require.ErrorIs(t, err, syscall.ENOSPC)
 				require.ErrorContains(t, err, "remove full.json")
+				require.Regexp(t, "why snapshots fail.*delete nothing.*delete keys", err.Error())
 				require.Len(t, s.Short(), 1)
 				free, reserved := roomAtRefusal(t, err)
 				require.Less(t, free-reserved, int64(smallSegment/4), "the log has used its room")
