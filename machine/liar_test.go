@@ -122,6 +122,7 @@ func TestImagesThatAreNotDeterministicAreReported(t *testing.T) {
 		})
 		require.Zero(t, c.status(3).Fetched)
 		require.True(t, c.status(3).NeedsImage)
+		require.Contains(t, c.warnings(2), "disputed")
 		c.do(c.at[2], "a", 2)
 
 		// The operator trusts p2, and copies its image.

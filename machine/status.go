@@ -32,6 +32,8 @@ type Status struct {
 	Fetched uint64 `json:"fetched"`
 	// Failed counts the images since the start that could not be written.
 	Failed uint64 `json:"failed,omitempty"`
+	// SnapshotFailure is why the last snapshot could not be written. It is empty after a success.
+	SnapshotFailure string `json:"snapshotFailure,omitempty"`
 	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool `json:"needsImage"`
 	// DamagedImage is the path of a damaged snapshot, until a later state is durable.
@@ -82,7 +84,9 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
 		})
 		s.Awaits, s.Stalled = h.awaited(), h.part.Stalled()
+		s.SnapshotFailure = causeOf(h.counts.unwritten.Load())
 		h.describeClocks(&s)
+		h.reviewWarnings(&s)
 		if !h.plain {
 			s.Reads = h.readers.survey.Method()
 		}

@@ -58,6 +58,7 @@ func TestARestoreThatEndsEarlyIsLogged(t *testing.T) {
 			c.Stop(3)
 			c.Start(3)
 			require.Equal(c.t, warnings, unread(log), "after a start")
+			require.Equal(c.t, warnings != nil, c.warnings(3)["restore"] != "")
 			c.agree(map[string]int{"a": 2, "b": 5})
 		})
 	}

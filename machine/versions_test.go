@@ -69,8 +69,10 @@ func TestAVersionRisesOnceAllHaveIt(t *testing.T) {
 		b.restart(c, 3, 2)
 		require.EqualValues(c.t, 1, b.send(c, 1, "b").Version, "p2 has gone back in time")
 		require.Equal(c.t, "p2", c.status(3).Awaits)
+		require.Contains(c.t, c.warnings(3)["version"], "waits for p2")
 		b.restart(c, 2, 2)
 		require.EqualValues(c.t, 2, b.send(c, 1, "c").Version)
+		require.Empty(c.t, c.warnings(2))
 
 		c.Stop(3)
 		b.versions[3] = 1

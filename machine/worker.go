@@ -3,6 +3,7 @@ package machine
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/lasting"
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
@@ -23,9 +25,9 @@ type worker struct{ *host }
 type counts struct {
 	written, fetched, failed atomic.Uint64
 	disputed                 atomic.Bool
-	// unwritten is why the last image could not be written, nil after a success.
-	unwritten atomic.Pointer[error]
-	warned    sync.Map // Its keys are the warnings of MapImage.
+	// These are why the last image could not be written, fetched or hashed. Each is nil after a success.
+	unwritten, unfetched, undigested atomic.Pointer[error]
+	warned                           sync.Map // Its keys are the warnings of MapImage.
 }
 
 const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +
@@ -138,8 +140,10 @@ func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfe
 		err := transfer()
 		if ok = err == nil; ok {
 			w.counts.fetched.Add(1)
+			w.counts.unfetched.Store(nil)
 			w.fetchPause = 0
 		} else if w.Err() == nil {
+			w.counts.unfetched.Store(new(fmt.Errorf("from %v: %w", from, err)))
 			pause := w.nextFetchPause(w.images.Resumable() > kept)
 			log.WithError(err).WithField("pause", pause).
 				Warn("the fetch of a snapshot has failed, and will be retried")
@@ -197,7 +201,9 @@ func (w worker) Restore(b state.Base, done func()) {
 func (w worker) Prune(below register.Instance, keep []state.Base, done func()) {
 	w.run(done, func() error {
 		if err := w.images.Prune(below, keep); err != nil && w.Err() == nil {
-			w.node.Log().WithError(err).Warn("removing an old snapshot has failed: it stays until a restart")
+			const warning = "removing an old snapshot has failed: it stays until a restart"
+			w.node.Log().WithError(err).Warn(warning)
+			w.warnings().Set(lasting.Removal, warning+": "+err.Error())
 		}
 		return nil
 	})

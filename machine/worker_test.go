@@ -75,6 +75,9 @@ func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
 				c.pass(8 * time.Second)
 				s := c.status(2)
 				require.True(c.t, 3 <= s.Failed && s.Failed <= 12 && s.Written == 0 && s.First == 1, "%+v", s)
+				require.Contains(c.t, s.SnapshotFailure, k.cause.Error())
+				require.Contains(c.t, c.warnings(2)["snapshot"], k.cause.Error())
+				require.NoError(c.t, c.at[2].Monitor().Ready(c.ctx))
 				c.do(c.at[2], word, 2)
 				_, err := c.at[3].Truncate(c.within(time.Second))
 				require.ErrorIs(c.t, err, k.cause)
@@ -82,6 +85,8 @@ func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
 				broken.Store(false)
 				c.pass(5 * time.Second)
 				require.Positive(c.t, c.status(2).Written, "no further command is needed")
+				require.Empty(c.t, c.status(2).SnapshotFailure)
+				require.Empty(c.t, c.warnings(2))
 				c.truncate(2)
 				c.Stop(2)
 				c.Start(2)
@@ -113,6 +118,7 @@ func TestAnOldImageThatStaysStopsNoProcess(t *testing.T) {
 			c.do(c.at[1], "a", i+1)
 			c.truncate(1)
 		}
+		require.Contains(c.t, c.warnings(1)["removal"], "no space left")
 	})
 }
 
@@ -134,8 +140,10 @@ func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
 			return e.Message != "fetching a snapshot"
 		})
 		require.InDelta(c.t, 7, len(fetches), 2)
+		require.Contains(c.t, c.warnings(3)["fetch"], "no space left")
 		full.Store(false)
 		c.agree(map[string]int{"a": 1})
+		require.Empty(c.t, c.warnings(3))
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/internal/lasting"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/nodetest"
@@ -218,6 +219,8 @@ func TestAnUpgradeDoesNotPartRegistersWithDifferentFiles(t *testing.T) {
 		c.unbind()
 		c.takes(listingPeers(1, 2, 3, 4, 5))
 		c.write()
+		c.settle()
+		require.Contains(t, lasting.Of(c.at[1].Log()).All()["quorums"], "p3 has other founders or quorums")
 
 		// The manual's way to get rid of the wrong file.
 		c.file = firstFile

@@ -7,6 +7,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/caspaxos"
+	"paxon/internal/lasting"
 	"paxon/node/link"
 	"paxon/process"
 )
@@ -37,9 +38,12 @@ func (r *Registers) tellQuorums(c caspaxos.Configuration) string {
 	return string(text)
 }
 
+const otherQuorums = `has other founders or quorums: see "The founders are fixed" in docs/caspaxos.md`
+
 // judgeQuorums returns why a peer is refused for its quorums, or nil.
 func (r *Registers) judgeQuorums(p process.ID, i link.Introduction) error {
-	own := *r.newest()
+	own, board := *r.newest(), lasting.Of(r.log)
+	board.SetFor(lasting.Quorums, p.String(), "")
 	if i.Quorums == "" || !foundedBy(own, r.id) {
 		return nil
 	}
@@ -64,7 +68,8 @@ func (r *Registers) judgeQuorums(p process.ID, i link.Introduction) error {
 	}
 	r.log.WithFields(logrus.Fields{
 		"peer": p.String(), "own": difference.Members, "came": difference.Came,
-	}).Warn(`a peer has other founders or quorums: see "The founders are fixed" in docs/caspaxos.md`)
+	}).Warn("a peer " + otherQuorums)
+	board.SetFor(lasting.Quorums, p.String(), p.String()+" "+otherQuorums)
 	return nil
 }
 

@@ -3,6 +3,7 @@ package node
 import (
 	"errors"
 
+	"paxon/internal/lasting"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -28,7 +29,9 @@ func refusal(err error, variant, dir string, options storage.Options) error {
 // warnIfUnsound logs an error of Variant.Check that has not kept the process from starting.
 func (r *running) warnIfUnsound(err error) {
 	if errors.Is(err, seasons.ErrUnsound) {
-		r.log.WithError(err).Warn("the variant is unsound: restore a backup as a cluster of another variant")
+		const warning = "the variant is unsound: restore a backup as a cluster of another variant"
+		r.log.WithError(err).Warn(warning)
+		lasting.Of(r.log).Set(lasting.Variant, warning+": "+err.Error())
 	}
 }
 

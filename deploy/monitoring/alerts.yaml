@@ -162,6 +162,32 @@ groups:
         annotations:
           summary: One command blocks the state machine of {{ $labels.process }} of {{ $labels.job }}.
 
+      - alert: PaxonSnapshotsFailing
+        expr: paxon_image_failing == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.process }} of {{ $labels.job }} cannot write a snapshot, so its history grows.
+            Delete nothing before "paxon status" has shown why.
+
+      - alert: PaxonReplicasDiffer
+        expr: paxon_warning{kind=~"differs|disputed"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The state machine of {{ $labels.process }} of {{ $labels.job }} differs from that of a peer.
+
+      # The kinds that are left out have alerts of their own.
+      - alert: PaxonWarningLasts
+        expr: paxon_warning{kind!~"snapshot|differs|disputed|clock|time|files"} == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.process }} of {{ $labels.job }} has a warning of the kind {{ $labels.kind }},
+            which "paxon status" explains.
+
       - alert: PaxonMachineBehind
         expr: >-
           paxon_machine_unapplied_instances

@@ -407,3 +407,44 @@ tests:
           - exp_labels: {severity: critical, job: paxon, peer: p3}
             exp_annotations:
               summary: p3 of paxon has signed two proposals for one instance.
+
+  # One snapshot fails, and the next succeeds. Later they fail for an hour, with no attempt in between.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_image_failing{job="paxon", instance="a", process="p1"}', values: 0 1 0 1x60 0x5}
+      - {series: 'paxon_images_failed_total{job="paxon", instance="a", process="p1"}', values: 0 1 1 2x66}
+      - {series: 'paxon_warning{job="paxon", instance="a", process="p1", kind="snapshot"}', values: 0 1 0 1x60 0x5}
+    alert_rule_test:
+      - {alertname: PaxonSnapshotsFailing, eval_time: 7m}
+      - alertname: PaxonSnapshotsFailing
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: >-
+                p1 of paxon cannot write a snapshot, so its history grows.
+                Delete nothing before "paxon status" has shown why.
+      - {alertname: PaxonWarningLasts, eval_time: 60m}
+      - {alertname: PaxonSnapshotsFailing, eval_time: 65m}
+
+  # Two replicas differ until one is corrected. A version waits for a short upgrade, and digests keep failing.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_warning{job="paxon", instance="a", process="p1", kind="differs"}', values: 0 1x20 0x5}
+      - {series: 'paxon_warning{job="paxon", instance="a", process="p1", kind="version"}', values: 0x9 1x10 0x5}
+      - {series: 'paxon_warning{job="paxon", instance="a", process="p1", kind="digest"}', values: 0 1x25}
+    alert_rule_test:
+      - alertname: PaxonReplicasDiffer
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1, kind: differs}
+            exp_annotations:
+              summary: The state machine of p1 of paxon differs from that of a peer.
+      - {alertname: PaxonReplicasDiffer, eval_time: 23m}
+      - {alertname: PaxonWarningLasts, eval_time: 14m}
+      - alertname: PaxonWarningLasts
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, kind: digest}
+            exp_annotations:
+              summary: p1 of paxon has a warning of the kind digest, which "paxon status" explains.

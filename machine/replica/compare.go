@@ -141,6 +141,20 @@ func (p *Part) judge(c *comparison) {
 	}
 }
 
+// Differing returns the peers whose results or state differed at the last comparison. It returns none while
+// all of them may be liars.
+func (p *Part) Differing() (peers []process.ID) {
+	for _, q := range p.peers {
+		if q.sums.different() && q.sums.told || q.otherState {
+			peers = append(peers, q.id)
+		}
+	}
+	if len(peers) < p.Askers() {
+		return nil
+	}
+	return peers
+}
+
 // outvote reports whether some peers are enough to stop this replica. Only members count, because learners
 // may all have copied one wrong replica. A single member is no better witness than its learner.
 func (p *Part) outvote(peers []process.ID) bool {

@@ -29,8 +29,14 @@ func (p *Part) tickDigest(own state.Digest) {
 	e := &DiffersError{Process: p.net.Self(), At: own.At, States: true}
 	for _, q := range p.peers {
 		// A later build may lay out the same state in another way.
-		if s := q.stance; s.Version == p.config.Version && s.Digest.At == own.At && s.Digest != own {
-			e.Peers = append(e.Peers, q.id)
+		switch s := q.stance; {
+		case s.Version != p.config.Version:
+			q.otherState = false
+		case s.Digest.At == own.At:
+			q.otherState = s.Digest != own
+			if q.otherState {
+				e.Peers = append(e.Peers, q.id)
+			}
 		}
 	}
 	if own == (state.Digest{}) || len(e.Peers) < max(p.Askers(), 1) {

@@ -99,6 +99,8 @@ type peer struct {
 	reaches register.Instance
 	stance  Stance // The last one.
 	fresh   int    // For so long it counts.
+	// otherState says that the last two digests that could be compared were different.
+	otherState bool
 
 	// Only a variant with liars needs these.
 	vouched  []state.Proof // The last VOUCH.

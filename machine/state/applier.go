@@ -37,6 +37,8 @@ type Config struct {
 	FirstVersion uint32
 	// Digests decides whether the Applier follows a request for a digest. Nil is for never.
 	Digests func() bool
+	// Digested hears why a digest has failed, or nil after a success. It may be nil.
+	Digested func(err error)
 	// First is the first instance of the history, or 0. Recover changes no file for a state below it.
 	First register.Instance
 	// Owner names the replica in each mark, unless it is empty.

@@ -44,5 +44,8 @@ func (a *Applier) takeDigest() error {
 	if err == nil {
 		a.digest = d
 	}
+	if a.config.Digested != nil {
+		a.config.Digested(err)
+	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -30,6 +31,10 @@ func TestMetricsTellOfTheFilesInUse(t *testing.T) {
 	}))
 	shows := func(end time.Time, refused int) {
 		t.Helper()
+		require.Eventually(t, func() bool { // A status does not wait long for the disk.
+			s, err := h.monitor.Status(t.Context())
+			return err == nil && strings.Count(s.Warnings()["files"], "cannot use the files") == 3*refused
+		}, time.Minute, time.Millisecond)
 		w := httptest.NewRecorder()
 		h.monitor.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "/metrics", http.NoBody))
 		for _, key := range []string{"tls", "apiTLS", "apiTokenFile"} {

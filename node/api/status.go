@@ -50,7 +50,8 @@ type status struct {
 	Byzantine     *client.Byzantine `json:"byzantine,omitempty"`
 
 	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
-	Damaged    []string             `json:"damaged,omitempty"` // Files.
+	Damaged    []string             `json:"damaged,omitempty"`  // Files.
+	Warnings   map[string]string    `json:"warnings,omitempty"` // By kind.
 
 	Directories map[process.ID]string `json:"directories,omitempty"`
 }
@@ -147,7 +148,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if m := s.Replica; m != nil {
 		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
-	out.Damaged = s.Damaged()
+	out.Damaged, out.Warnings = s.Damaged(), s.Warnings()
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
 		out.Ready, out.Problem = false, err.Error()

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -107,6 +108,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 				`see "A file is damaged" in docs/recovery.md`, id, strings.Join(r.own.Damaged, ", ")))
 		}
 		v.Problems = append(v.Problems, r.failingDisks()...)
+		v.Problems = append(v.Problems, r.warnings()...)
 	}
 	if newest.Byzantine != nil {
 		highest = v.distrust(answers)
@@ -135,6 +137,16 @@ func (r *row) failingDisks() (problems []string) {
 			problems = append(problems, fmt.Sprintf("the shared disk %s fails at %v: %s: %s",
 				d.Path, r.Process, d.Failure, advice))
 		}
+	}
+	return problems
+}
+
+// warnings has a line for each warning of a process, also of a kind that only a later build knows.
+func (r *row) warnings() (problems []string) {
+	var s struct{ Warnings map[string]string }
+	_ = json.Unmarshal(r.Status, &s) // A process that has not answered has no status.
+	for _, kind := range slices.Sorted(maps.Keys(s.Warnings)) {
+		problems = append(problems, fmt.Sprintf("%v: %s", r.Process, s.Warnings[kind]))
 	}
 	return problems
 }

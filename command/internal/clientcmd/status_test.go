@@ -115,6 +115,19 @@ func TestStatusNamesAFailingDisk(t *testing.T) {
 	require.Contains(t, v.Problems[1], "on device: stop the clients, enlarge it or delete its ballast")
 }
 
+func TestStatusHasALineForEachWarning(t *testing.T) {
+	v := overviewOf([]answer[client.Status]{
+		{value: client.Status{Process: 1, Ready: true, Raw: []byte(`{"version": "an earlier build"}`)}},
+		{value: client.Status{
+			Process: 2, Ready: true, Raw: []byte(`{"warnings": {"snapshot": "it fails", "later": "news"}}`),
+		}},
+	}, time.Time{})
+	require.Contains(t, v.text(), "\n\np2: news\np2: it fails\n")
+	require.Len(t, v.Problems, 2)
+	require.Equal(t, ready, v.Processes[1].State)
+	require.NoError(t, v.failure())
+}
+
 // rounds ends a watch after three rounds.
 type rounds struct {
 	count int

@@ -34,6 +34,9 @@ that is behind the highest. If a process with a state machine has answered, LAG
 also counts the instances that it has not applied. PENDING counts its messages
 in flight.
 
+The warnings of each process that has answered follow the table, such as why its
+snapshots fail. They change neither its state nor the exit status.
+
 With a Byzantine variant, the view, the lag and "serving" need the word of f + 1
 processes, if so many have answered. A leader that has signed two proposals for
 one instance is named, with both signatures. With --public-keys this command

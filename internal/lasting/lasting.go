@@ -1,0 +1,99 @@
+package lasting
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/sirupsen/logrus"
+)
+
+// Kind names a condition in /v1/status and in the metric paxon_warning. A released Kind keeps its text.
+type Kind string
+
+// The file docs/monitoring.md explains each Kind.
+const (
+	Snapshot  Kind = "snapshot"
+	Fetch     Kind = "fetch"
+	Removal   Kind = "removal"
+	Restore   Kind = "restore"
+	Digest    Kind = "digest"
+	Differs   Kind = "differs"
+	Disputed  Kind = "disputed"
+	Version   Kind = "version"
+	Clock     Kind = "clock"
+	TimeAhead Kind = "time"
+	Files     Kind = "files"
+	Variant   Kind = "variant"
+	Quorums   Kind = "quorums"
+)
+
+// Kinds returns each Kind.
+func Kinds() []Kind {
+	return []Kind{
+		Snapshot, Fetch, Removal, Restore, Digest, Differs, Disputed, Version, Clock, TimeAhead, Files,
+		Variant, Quorums,
+	}
+}
+
+// Board has the warnings of one process. The zero Board is empty. Its methods are safe for concurrent use.
+type Board struct {
+	mu    sync.Mutex
+	texts map[Kind]map[string]string // By subject.
+}
+
+type boardKey struct{}
+
+// Attach returns a logger with a new Board. The loggers that derive from it share that Board.
+func Attach(log *logrus.Entry) *logrus.Entry {
+	parent := cmp.Or(log.Context, context.Background())
+	return log.WithContext(context.WithValue(parent, boardKey{}, &Board{}))
+}
+
+// Of returns the Board of a logger. A logger without one gets a Board that nobody reads.
+func Of(log logrus.FieldLogger) *Board {
+	if entry, ok := log.(*logrus.Entry); ok && entry.Context != nil {
+		if b, attached := entry.Context.Value(boardKey{}).(*Board); attached {
+			return b
+		}
+	}
+	return &Board{}
+}
+
+// Set replaces the warning of a kind. An empty text ends it.
+func (b *Board) Set(kind Kind, text string) { b.SetFor(kind, "", text) }
+
+// SetFor is Set for a kind that has one warning for each subject, such as a peer.
+func (b *Board) SetFor(kind Kind, subject, text string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if text == "" {
+		delete(b.texts[kind], subject)
+		return
+	}
+	if b.texts == nil {
+		b.texts = map[Kind]map[string]string{}
+	}
+	if b.texts[kind] == nil {
+		b.texts[kind] = map[string]string{}
+	}
+	b.texts[kind][subject] = text
+}
+
+// All returns the warnings by their kind. It joins those of one kind in the order of their subjects.
+func (b *Board) All() map[string]string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	all := map[string]string{}
+	for kind, texts := range b.texts {
+		for _, subject := range slices.Sorted(maps.Keys(texts)) {
+			if all[string(kind)] != "" {
+				all[string(kind)] += "; "
+			}
+			all[string(kind)] += texts[subject]
+		}
+	}
+	return all
+}

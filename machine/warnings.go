@@ -1,0 +1,64 @@
+package machine
+
+import (
+	"fmt"
+	"time"
+
+	"paxon/internal/lasting"
+)
+
+// This file has the warnings of a replica that "paxon status" shows, and that the alerts read.
+
+// warnings returns the board of the process.
+func (h *host) warnings() *lasting.Board { return lasting.Of(h.node.Log()) }
+
+// reviewWarnings sets or ends the warnings that follow from a Status. It runs on the event loop.
+func (h *host) reviewWarnings(s *Status) {
+	board := h.warnings()
+	show := func(kind lasting.Kind, holds bool, format string, args ...any) {
+		text := ""
+		if holds {
+			text = fmt.Sprintf(format, args...)
+		}
+		board.Set(kind, text)
+	}
+	show(lasting.Snapshot, s.SnapshotFailure != "", "its last snapshot has failed, so its history grows: "+
+		`%s: see "Snapshots fail" in docs/recovery.md`, s.SnapshotFailure)
+	undigested := h.counts.undigested.Load()
+	show(lasting.Digest, undigested != nil, "its last digest has failed, so its state is not compared: %v: "+
+		"correct the machine's Snapshot", causeOf(undigested))
+	unfetched := h.counts.unfetched.Load()
+	show(lasting.Fetch, unfetched != nil && s.NeedsImage, "its last fetch of a snapshot has failed: %v",
+		causeOf(unfetched))
+	differing := h.part.Differing()
+	show(lasting.Differs, len(differing) > 0, "its results or its state differ from those of %v: see "+
+		`"replicas differ" in its log, and "When something fails" in docs/machines.md`, differing)
+	show(lasting.Disputed, s.ImagesDiffer, "the snapshots of the replicas differ, so none can catch up by "+
+		`one: see "snapshots differ" in its log`)
+	show(lasting.Version, s.Awaits != "", "a new version, or the beginning of terms and time, waits for %s: "+
+		"start, upgrade or remove them", s.Awaits)
+	show(lasting.Clock, s.ClockOffset != 0, "its clock differs from those of the members by %v: "+
+		"synchronize the clocks", s.ClockOffset.Round(time.Millisecond))
+	show(lasting.TimeAhead, s.TimeAhead > 0, "the agreed time is %v ahead of the clocks, and stands still: "+
+		`see "When the time is ahead" in docs/terms.md`, s.TimeAhead.Round(time.Millisecond))
+	if !s.NeedsImage {
+		h.counts.unfetched.Store(nil)
+	}
+}
+
+// digested is state.Config.Digested.
+func (h *host) digested(err error) {
+	if err == nil {
+		h.counts.undigested.Store(nil)
+	} else if h.counts.undigested.Swap(&err) == nil {
+		h.node.Log().WithError(err).Warn("a digest has failed: the state is not compared until one succeeds")
+	}
+}
+
+// causeOf returns the text of a stored error, or "" for nil.
+func causeOf(stored *error) string {
+	if stored == nil {
+		return ""
+	}
+	return (*stored).Error()
+}
