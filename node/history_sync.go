@@ -11,7 +11,7 @@ import (
 const syncTick = 350 * time.Millisecond
 
 // historySync makes each delivery durable within a second, if an fsync takes at most 150 ms. No decision
-// needs that. But the survivor of a lost majority has no peer from which it could pull the end of its history.
+// needs that. But the survivor of a lost majority has no peer from which it could pull its last batches.
 //
 // At the first tick after a delivery, the history joins the next fsync of the votes. If none has begun by the
 // second tick, the history gets its own. So a process that keeps voting pays no further fsync, and an idle

@@ -60,8 +60,8 @@ type Clock interface {
 //
 // On a real host, Now follows each forward step of the wall clock, because a suspended machine looks the
 // same. So a duration may seem longer than it was, by any amount. That ends a lease in time, but a part must
-// bound what it derives from one measurement. Now cannot tell whether the wall clock has jumped. For that, the
-// clock of a real host has a further method, Steady() time.Duration. It follows no step, and may miss a
+// bound what it derives from one measurement. Now cannot tell whether the wall clock has jumped. For that,
+// the clock of a real host has a further method, Steady() time.Duration. It follows no step, and may miss a
 // suspension.
 type Monotonic interface {
 	Clock

@@ -30,8 +30,8 @@
 //	                  then on the cluster survives the crash of another one
 //	TT12 Yields       a leader that alone has lost a majority of the shared disks gives up the lead
 //	TT13 Salvaged     a cluster that is restored from the directory of one crashed survivor has, in the same
-//	                  order, all that the survivor delivered over a second before the crash, if its disk kept
-//	                  up; with the default variant it also has each delivery before a durable vote
+//	                  order, all that the survivor delivered over a second before the crash, if its disk
+//	                  kept up; with the default variant it also has each delivery before a durable vote
 //	TT14 Faithful     what that backup calls decided is the order of the old cluster; no message comes twice
 //
 // Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again

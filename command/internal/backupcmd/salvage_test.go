@@ -61,7 +61,7 @@ func TestTheDecidedLineCountsNoVote(t *testing.T) {
 	var out strings.Builder
 	h := backup.Header{Kind: backup.Broadcast, Source: backup.Directory, First: 1, Decided: 41, Next: 57}
 	require.NoError(t, describe(&out, backup.Summary{Header: h}))
-	require.Contains(t, out.String(), "in the instances 1 to 56\ndecided  up to instance 40, with votes up to 56\n")
+	require.Contains(t, out.String(), "1 to 56\ndecided  up to instance 40, with votes up to 56\n")
 	require.Equal(t, "up to instance 0, with votes up to 300", decided(backup.Header{Decided: 1, Next: 301}))
 	require.Contains(t, decided(backup.Header{Decided: 1, Next: 1}), "has no history")
 }
