@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/lookup"
 	"paxon/internal/text"
 	"paxon/process"
 )
@@ -149,9 +150,9 @@ func (p *outgoing) answered() {
 	}
 }
 
-// reach makes a connection to the present address within a time.
+// reach makes a connection to the present address within a time. The lookup of a name does not count.
 func (p *outgoing) reach(ctx context.Context, limit time.Duration) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, limit)
+	ctx, cancel := lookup.WithTimeout(ctx, limit)
 	defer cancel()
 	return p.links.config.Network.Dial(ctx, p.at())
 }

@@ -56,7 +56,8 @@ type Config struct {
 	// wait doubles from one to the other. A connection that lasted for BackoffMax resets it.
 	BackoffStart time.Duration
 	BackoffMax   time.Duration
-	// GreetTimeout bounds the time for connecting, and again that for greeting, by default 5 s.
+	// GreetTimeout bounds the time for connecting, and again that for greeting, by default 5 s. The lookup
+	// of a name does not count, if the Network hands its context to package net.
 	GreetTimeout time.Duration
 	// WriteTimeout is how long a connection may make no progress before it is closed, by default 10 s.
 	// A quarter of it is the limit of LK9.

@@ -15,7 +15,7 @@ type Network interface {
 	// Listen accepts connections at an address.
 	Listen(address string) (net.Listener, error)
 	// Dial connects to an address. It gives up when ctx ends. Once it has returned, the end of ctx must not
-	// affect the connection.
+	// affect the connection. The deadline of ctx moves by the time that package net takes for a lookup.
 	Dial(ctx context.Context, address string) (net.Conn, error)
 }
 

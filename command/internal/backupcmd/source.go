@@ -18,6 +18,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
 	"paxon/command/internal/kvcmd"
+	"paxon/internal/lookup"
 	"paxon/node/backup"
 	"paxon/register"
 )
@@ -38,7 +39,7 @@ type source struct {
 
 // status is zero if the source tells none. The error says that a later attempt may get one.
 func (s source) status(ctx context.Context) (status client.Status, err error) {
-	ctx, cancel := context.WithTimeout(ctx, min(s.patience, statusTime))
+	ctx, cancel := lookup.WithTimeout(ctx, min(s.patience, statusTime))
 	defer cancel()
 	if s.client != nil {
 		if status, err = s.client.Status(ctx); client.Retryable(err) || err != nil && ctx.Err() != nil {
@@ -83,7 +84,7 @@ func (s source) read(
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	silent := fmt.Errorf("%s has sent nothing for %v", s.name, s.patience)
-	timer := time.AfterFunc(s.patience, func() { cancel(silent) })
+	ctx, timer := lookup.AfterFunc(ctx, s.patience, func() { cancel(silent) })
 	defer timer.Stop()
 	body, err := s.open(ctx, from)
 	if err != nil {
@@ -144,7 +145,7 @@ func recognize(ctx context.Context, r io.Reader) (h backup.Header, _ verifier, w
 // watched is a reader whose timer runs during each Read. A slow consumer does not count.
 type watched struct {
 	io.Reader
-	timer    *time.Timer
+	timer    *lookup.Timer
 	patience time.Duration
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"paxon/client"
+	"paxon/internal/lookup"
 )
 
 // answer is what one process has answered, or why it has not.
@@ -37,14 +38,14 @@ func askAll[T any](ctx context.Context, processes []*client.Client, timeout time
 	return answers
 }
 
-// within asks one process, and waits for the timeout at most.
+// within asks one process, and waits for the timeout at most. The lookup of its name does not count.
 func within(ctx context.Context, timeout time.Duration, c *client.Client,
 	ask func(context.Context, *client.Client) error,
 ) error {
-	limited, cancel := context.WithTimeout(ctx, timeout)
+	limited, cancel := lookup.WithTimeout(ctx, timeout)
 	defer cancel()
 	err := ask(limited, c)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil && !lookup.Failed(err) {
 		return &client.UnreachableError{URL: c.BaseURL(), Err: fmt.Errorf("nothing within %v", timeout)}
 	}
 	return err

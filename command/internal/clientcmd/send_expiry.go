@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"paxon/internal/lookup"
 	"paxon/tob"
 )
 
@@ -69,7 +70,7 @@ func (s *sender) checkUndelivered(ctx context.Context) error {
 	if s.quorum != nil {
 		g = s.quorum
 	}
-	ctx, cancel := context.WithTimeout(ctx, s.timeout)
+	ctx, cancel := lookup.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	from := tob.Position{Instance: max(s.earliest, s.last.Instance, s.name.Born)}
 	for d, err := range g.Deliveries(ctx, from, false) {

@@ -8,9 +8,9 @@ import (
 	"io"
 	"slices"
 	"sync"
-	"time"
 
 	"paxon/client"
+	"paxon/internal/lookup"
 	"paxon/tob"
 )
 
@@ -65,7 +65,7 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) (answers []client.A
 	c, first := s.processes[s.at], s.sequence
 	limited, cancel := context.WithCancel(ctx)
 	defer cancel()
-	silence := time.AfterFunc(s.timeout, cancel)
+	limited, silence := lookup.AfterFunc(limited, s.timeout, cancel)
 	defer silence.Stop()
 	stream, err := c.ShortStream(limited, s.name)
 	if err != nil {

@@ -13,12 +13,14 @@ import (
 	"github.com/spf13/pflag"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/lookup"
 	"paxon/node/secure"
 )
 
 // answerTime is how long an answer may take: longer than a process has for a command.
 const answerTime = 12 * time.Second
 
+// connectTime bounds connecting, and again the handshake of TLS. The lookup of a name does not count.
 const connectTime = 5 * time.Second
 
 // client talks to one process. It does not retry: its callers do, and say so.
@@ -32,7 +34,7 @@ type client struct {
 func (c *client) do(ctx context.Context, command string, args ...any) (_ any, err error) {
 	if c.conn == nil || c.conn.Err() != nil {
 		o := []redis.DialOption{
-			redis.DialConnectTimeout(connectTime), redis.DialTLSHandshakeTimeout(connectTime),
+			redis.DialContextFunc(dial), redis.DialTLSHandshakeTimeout(connectTime),
 			redis.DialReadTimeout(answerTime),
 		}
 		if c.conn, err = redis.DialContext(ctx, "tcp", c.address, append(o, c.options...)...); err != nil {
@@ -40,6 +42,12 @@ func (c *client) do(ctx context.Context, command string, args ...any) (_ any, er
 		}
 	}
 	return redis.DoContext(c.conn, ctx, command, args...)
+}
+
+func dial(ctx context.Context, network, address string) (net.Conn, error) {
+	ctx, cancel := lookup.WithTimeout(ctx, connectTime)
+	defer cancel()
+	return new(net.Dialer).DialContext(ctx, network, address)
 }
 
 func (c *client) close() {

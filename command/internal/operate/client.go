@@ -66,7 +66,7 @@ that more of them answer than may lie. Without a key it trusts one process.`,
 	f.Uint64Var(&o.Sequence, "sequence", 0, "sequence number of the first message, with --client")
 	f.IntVar(&o.Attempts, "attempts", 10, "how often to try each process")
 	f.DurationVar(&o.Timeout, "timeout", 5*time.Second,
-		"how long to wait for a process, each time")
+		"how long to wait for a process, each time, after the lookup of its name")
 	return c
 }
 

@@ -63,7 +63,8 @@ It is 1 if none is ready, or if the orders of the processes differ.`,
 	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")
 	f.BoolVarP(&o.Watch, "watch", "w", false, "show the status again and again, until Ctrl-C")
 	f.DurationVar(&o.Interval, "interval", time.Second, "time between two rounds of --watch")
-	f.DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
+	f.DurationVar(&o.Timeout, "timeout", askTime,
+		"how long to wait for a process, after the lookup of its name")
 	f.StringVar(&o.PublicKeys, "public-keys", "",
 		"verify evidence against liars with the keys in `FILE` (or PAXON_PUBLIC_KEYS)")
 	f.BoolVar(&o.Ready, "ready", false,
@@ -94,6 +95,7 @@ the token is its password.`,
 		},
 	}
 	o.AddFlags(c.Flags(), "repeat it for each process")
-	c.Flags().DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
+	c.Flags().DurationVar(&o.Timeout, "timeout", askTime,
+		"how long to wait for a process, after the lookup of its name")
 	return c
 }

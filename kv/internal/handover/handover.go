@@ -10,6 +10,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/lookup"
 	"paxon/kv"
 	"paxon/node/link"
 	"paxon/process"
@@ -120,7 +121,7 @@ func (a *asker) ask(ctx context.Context) {
 }
 
 func (a *asker) transfer(ctx context.Context) error {
-	dialing, cancel := context.WithTimeout(ctx, silence)
+	dialing, cancel := lookup.WithTimeout(ctx, silence)
 	defer cancel()
 	conn, err := a.peers.Dial(dialing, a.peer)
 	if err != nil {
