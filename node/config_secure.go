@@ -6,6 +6,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/curable"
 	"paxon/node/link"
 	"paxon/node/secure"
 )
@@ -55,21 +56,16 @@ func (c Config) CheckFiles() error {
 	if c.Enrolls() {
 		checkCertificate = c.TLS.Check // Enroll checks the names in it.
 	}
+	var links, api error
 	if !c.TLS.IsZero() {
-		if err := checkCertificate(); err != nil {
-			return AtKey("tls", err)
-		}
-	}
-	if _, err := c.signer(); err != nil {
-		return err
+		links = checkCertificate()
 	}
 	if !c.APITLS.IsZero() {
-		if err := c.APITLS.Check(); err != nil {
-			return AtKey("apiTLS", err)
-		}
+		api = c.APITLS.Check()
 	}
-	_, err := secure.NewSecrets(nil, c.APITokenFile, nil)
-	return AtKey("apiTokenFile", err)
+	_, keys := c.signer()
+	_, tokens := secure.NewSecrets(nil, c.APITokenFile, nil)
+	return curable.Gravest(AtKey("tls", links), keys, AtKey("apiTLS", api), AtKey("apiTokenFile", tokens))
 }
 
 // AtKey returns an error as a *ConfigError of a key, and nil for nil. The key of a *secure.FileError is put

@@ -6,6 +6,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/curable"
 	"paxon/node/disks"
 	"paxon/node/link"
 	"paxon/node/secure"
@@ -64,5 +65,5 @@ func (c Config) compareDisks(set string) error {
 			Key: "disks", Came: "those of the set " + own, Expected: "the set " + set + ", as in the cluster",
 		}
 	}
-	return AtKey("disks", err)
+	return AtKey("disks", curable.Mark(err)) // They may not be mounted yet.
 }

@@ -4,7 +4,9 @@ import (
 	"errors"
 	"fmt"
 
+	"paxon/internal/curable"
 	"paxon/node/disks"
+	"paxon/node/durable"
 	"paxon/node/link"
 	"paxon/node/memory"
 	"paxon/node/storage"
@@ -24,7 +26,12 @@ type segments struct {
 // open maps the segments. They must be those that the process has used first: trap D4 (docs/traps.md).
 func (m *segments) open(*wire.Codec) (err error) {
 	n := m.node
-	if m.set, err = memory.Open(n.config.memory()); err != nil {
+	m.set, err = memory.Open(n.config.memory())
+	_, absent := errors.AsType[*memory.UnformattedError](err)
+	if absent || errors.Is(err, durable.ErrLocked) {
+		err = curable.Mark(err) // The volume may come later, and an earlier process may still be ending.
+	}
+	if err != nil {
 		return AtKey("memory", err)
 	}
 	if err := n.config.fitsMemory(m.set.Layout().Size); err != nil {

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"paxon/internal/curable"
 	"paxon/node"
 )
 
@@ -25,9 +26,12 @@ func (h *handler) join(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), joinTime)
 	defer cancel()
 	t, err := h.node.Admit(ctx, a)
+	_, wrong := errors.AsType[*node.ConfigError](err)
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
 		answerError(w, refusal(http.StatusGatewayTimeout, "unfinished", "%w", err))
+	case wrong && curable.Is(err): // A certificate is outside its time, and the clock here may be wrong.
+		answerError(w, refusal(http.StatusServiceUnavailable, "busy", "%w", err))
 	case err != nil:
 		answerError(w, editProblem(err, joinTime))
 	default:

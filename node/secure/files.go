@@ -6,7 +6,6 @@ import (
 	"encoding/pem"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -80,6 +79,7 @@ func (f Files) Expiry() (time.Time, error) {
 type credentials struct {
 	own       tls.Certificate     // Empty without Cert.
 	chain     []*x509.Certificate // Those of own.
+	trusted   []*x509.Certificate // Those of CA.
 	roots     *x509.CertPool      // Nil without CA.
 	end       time.Time           // When they stop working.
 	byzantine bool                // A certificate must be good for a single process.
@@ -96,19 +96,18 @@ func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*wat
 	files := []file{{"cert", f.Cert}, {"key", f.Key}, {"ca", f.CA}}
 	return watch(files, log, func(contents []string) (*credentials, error) {
 		c := &credentials{}
-		var trusted []*x509.Certificate
 		var err error
 		if f.Cert != "" {
 			c.own, c.chain, err = keyPair(files[0], files[1], contents[0], contents[1])
 		}
 		if err == nil && f.CA != "" {
-			c.roots, trusted, err = files[2].roots(contents[2])
+			c.trusted, err = files[2].certificates(contents[2])
 		}
-		c.end = endOf(c.chain, trusted)
-		if err == nil && fit != nil {
-			err = fit(c)
+		if err != nil {
+			return nil, err
 		}
-		return c, err
+		c.roots, c.end = poolOf(c.trusted), endOf(c.chain, c.trusted)
+		return c, f.judge(c, fit)
 	})
 }
 
@@ -123,17 +122,12 @@ func missing(key string) *FileError {
 	}
 }
 
-// keyPair parses a chain of certificates that is valid now, and its key.
+// keyPair parses a chain of certificates, and its key.
 func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.Certificate, error) {
 	var none tls.Certificate
 	chain, err := cert.certificates(certPEM)
 	if err != nil {
 		return none, nil, err
-	}
-	for _, c := range chain {
-		if err := cert.validNow(c); err != nil {
-			return none, nil, err
-		}
 	}
 	if _, err := key.privateKey(keyPEM); err != nil {
 		return none, nil, err
@@ -159,20 +153,16 @@ func (f file) privateKey(content string) (*pem.Block, error) {
 	return keys[0], nil
 }
 
-// roots parses the certificates of CAs. One at least must be valid now.
-func (f file) roots(content string) (*x509.CertPool, []*x509.Certificate, error) {
-	all, err := f.certificates(content)
-	if err != nil {
-		return nil, nil, err
-	}
-	if !slices.ContainsFunc(all, func(c *x509.Certificate) bool { return f.validNow(c) == nil }) {
-		return nil, nil, f.validNow(longestLived(all))
+// poolOf returns the pool of some CAs, or nil for none.
+func poolOf(all []*x509.Certificate) *x509.CertPool {
+	if len(all) == 0 {
+		return nil
 	}
 	pool := x509.NewCertPool()
 	for _, c := range all {
 		pool.AddCert(c)
 	}
-	return pool, all, nil
+	return pool
 }
 
 // certificates parses one or more certificates.
@@ -211,30 +201,6 @@ func (f file) blocks(content, kind string) ([]*pem.Block, error) {
 	}
 	return found, nil
 }
-
-// validNow returns a *FileError if the certificate has expired, or is not valid yet.
-func (f file) validNow(c *x509.Certificate) error {
-	if problem, remedy := outdated(c); problem != "" {
-		return f.wrong("has a certificate that "+problem, "a valid one: "+remedy)
-	}
-	return nil
-}
-
-// outdated says why a certificate is not valid now, and what to do. Both are empty if it is valid.
-func outdated(c *x509.Certificate) (problem, remedy string) {
-	switch now := time.Now(); {
-	case now.After(c.NotAfter) && c.IsCA:
-		return "expired at " + stamp(c.NotAfter), `renew it; with "paxon certs", make a new CA: see ` +
-			`"A certificate has expired" in docs/recovery.md`
-	case now.After(c.NotAfter):
-		return "expired at " + stamp(c.NotAfter), "renew it"
-	case now.Before(c.NotBefore):
-		return "is not valid before " + stamp(c.NotBefore), "check the clocks"
-	}
-	return "", ""
-}
-
-func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // verify checks that a trusted CA has signed a chain, for a usage and, if it is not empty, for a host.
 func (c *credentials) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, host string) error {

@@ -49,7 +49,10 @@ func (f Files) Processes(cluster string) (all []process.ID, err error) {
 		}
 		return nil
 	})
-	return all, err
+	if err != nil {
+		return nil, err
+	}
+	return all, nil
 }
 
 // processesOf returns the names of processes in a certificate.

@@ -14,6 +14,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/curable"
 	"paxon/internal/logqueue"
 	"paxon/kv/host"
 	"paxon/node"
@@ -80,11 +81,11 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 	signal.Notify(hangUps, syscall.SIGHUP) // Until the program exits, or a late one would kill it.
 	cli.SurviveClosedPipes()
 	c, err := p.load(from)
-	if err == nil {
-		err = c.Locate(c.checkFiles())
-	}
 	if err != nil {
-		return refuse(err, c, from, stderr)
+		return refuse(&cli.UsageError{Err: err}, c, from, stderr)
+	}
+	if err := c.checkFiles(); err != nil {
+		return refuse(c.blame(err), c, from, stderr)
 	}
 	log, err := newLog(c.common, stderr)
 	if err != nil {
@@ -113,7 +114,7 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 	})
 	err = c.run(ctx, log)
 	if mistake, ok := errors.AsType[*node.ConfigError](err); ok {
-		err = &cli.UsageError{Err: c.Locate(mistake)}
+		err = c.blame(mistake)
 	}
 	close(ended)
 	reloads.Wait()
@@ -128,9 +129,18 @@ func (c *configured) entry(log *logrus.Entry) *logrus.Entry {
 	return log.WithField("process", c.common.Process.String())
 }
 
-// refuse reports a mistake in the configuration, as JSON if it is known that the log has that format.
+// blame locates a mistake in the configuration. The result is a *cli.UsageError only if no restart can cure
+// it, because a supervisor leaves the process down after that status.
+func (c *configured) blame(mistake error) error {
+	located := c.Locate(mistake)
+	if curable.Is(mistake) {
+		return located
+	}
+	return &cli.UsageError{Err: located}
+}
+
+// refuse reports why a process does not start, as JSON if it is known that the log has that format.
 func refuse(err error, c *configured, from node.Source, stderr io.Writer) error {
-	err = &cli.UsageError{Err: err}
 	json := slices.Contains(from.Environment, "PAXON_LOG_FORMAT="+node.LogJSON)
 	if !json && (c == nil || c.common.LogFormat != node.LogJSON) {
 		return err
