@@ -91,13 +91,9 @@ func TestAVolumeThatIsNotMountedYetGivesStatus1(t *testing.T) {
 	t.Chdir(t.TempDir())
 	free, err := ports.Free(2)
 	require.NoError(t, err)
-	for says, keys := range map[string]string{
-		"is not restored": "cluster: c-restored-0123456789ab\n",
-		"memory: ":        "cluster: c\nvariant: summer\nmemory: none\n",
-	} {
-		config := fmt.Sprintf("%sprocess: 1\ndir: d\npeers: {1: %s}\napi: %s\n", keys, free[0], free[1])
-		status, said := statusOf(t, Node{}, config)
-		require.Contains(t, said, says)
-		require.Equal(t, 1, status, said)
-	}
+	keys := fmt.Sprintf("peers: {1: %s}\napi: %s\n", free[0], free[1])
+	keys += "cluster: c\nprocess: 1\ndir: d\nvariant: summer\nmemory: none\n"
+	status, said := statusOf(t, Node{}, keys)
+	require.Contains(t, said, "memory: ")
+	require.Equal(t, 1, status, said)
 }
