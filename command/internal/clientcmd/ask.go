@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"time"
 
 	"paxon/client"
@@ -23,18 +22,20 @@ func askAll[T any](ctx context.Context, processes []*client.Client, timeout time
 	ask func(*client.Client, context.Context) (T, error),
 ) []answer[T] {
 	answers := make([]answer[T], len(processes))
-	var all sync.WaitGroup
-	for i, c := range processes {
-		a := &answers[i]
-		a.url = c.BaseURL()
-		all.Go(func() {
-			a.err = Advise(within(ctx, timeout, c, func(ctx context.Context, c *client.Client) (err error) {
-				a.value, err = ask(c, ctx)
-				return err
-			}))
+	errs := lookup.Among(ctx, len(processes), timeout, func(ctx context.Context, i int) error {
+		return within(ctx, timeout, processes[i], func(ctx context.Context, c *client.Client) (err error) {
+			answers[i].value, err = ask(c, ctx)
+			return err
 		})
+	})
+	for i, err := range errs {
+		a := &answers[i]
+		a.url = processes[i].BaseURL()
+		if errors.Is(err, lookup.ErrSlow) {
+			err = &client.UnreachableError{URL: a.url, Err: err}
+		}
+		a.err = Advise(err)
 	}
-	all.Wait()
 	return answers
 }
 
