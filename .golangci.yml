@@ -272,6 +272,7 @@ linters:
             - "!${config-path}/internal/span/*_test.go" # Gives a server its logger.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
+            - "!${config-path}/internal/lasting/*.go" # Travels with the logger of a host.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.

@@ -7,7 +7,7 @@ import (
 )
 
 // wallSteps lets a test step the wall clock of one process. The function returns the sum of its steps.
-type wallSteps = hidden.Field[func() time.Duration]
+type wallSteps = hidden.Field[func() time.Duration] //nolint:unused // Package hidden reaches it.
 
 // stopwatch implements process.Monotonic. It belongs to the loop.
 type stopwatch struct {

@@ -38,7 +38,7 @@ func (l *limited) Done() <-chan struct{} { return l.ending.Done() }
 
 func (l *limited) Err() error {
 	err := l.ending.Err()
-	if err != nil && errors.Is(context.Cause(l.ending), errLate) { //nolint:forbidigo // No caller has it.
+	if err != nil && errors.Is(context.Cause(l.ending), errLate) {
 		return context.DeadlineExceeded
 	}
 	return err

@@ -59,7 +59,7 @@ func (d *drawer) rescueStory(o *operator) []Step {
 	running := o.those(o.everybody(), (*host).runs)
 	leader, _ := o.chiefs()
 	last := Step{Do: Salvage, P: pick(d, running...), N: pick(d, 0, 2, 3), Unplugged: d.IntN(2) == 0}
-	last.Away = pick(d, 0, lastSecond+linkDelay, lastSecond+linkDelay, glance)
+	last.Away = pick(d, 0, lossWindow+linkDelay, lossWindow+linkDelay, glance)
 	deposal := last
 	deposal.P, deposal.N, deposal.Deposed = leader, pick(d, 1, 2), true
 	deposal.Q = pick(d, without(o.those(o.now.Members, (*host).runs), leader)...)

@@ -27,7 +27,7 @@ func TestASurvivorOfEachKindLacksOnlyItsLastSecond(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			eachCrash(t, Setting{Founders: 3, Variant: name}, withVariants,
 				Step{Do: Kill, P: 3}, Step{Do: Start, P: 3},
-				Step{Do: Salvage, P: 3, N: 3, Away: afterASecond})
+				Step{Do: Salvage, P: 3, N: 3, Away: beyondTheWindow})
 		})
 	}
 }
@@ -41,18 +41,18 @@ func TestASurvivorHasEachDeliveryBeforeItsLastVote(t *testing.T) {
 
 func TestADurableSurvivorStartsAloneAndGivesItsCommands(t *testing.T) {
 	eachCrash(t, Setting{Founders: 3, Durable: true}, []Subject{Machine},
-		Step{Do: Flood}, Step{Do: Salvage, P: 3, N: 3, Away: afterASecond})
+		Step{Do: Flood}, Step{Do: Salvage, P: 3, N: 3, Away: beyondTheWindow})
 }
 
 func TestTheManualChoosesNoDeposedLeader(t *testing.T) {
 	eachCrash(t, Setting{Founders: 5}, everything,
-		Step{Do: Salvage, P: 1, Q: 3, N: 1, Away: afterASecond, Deposed: true})
+		Step{Do: Salvage, P: 1, Q: 3, N: 1, Away: beyondTheWindow, Deposed: true})
 }
 
 func TestADeposedLeaderComesBackAndCallsNoVoteDecided(t *testing.T) {
 	eachCrash(t, Setting{Founders: 3}, everything,
 		Step{Do: Salvage, P: 1, N: 2, Deposed: true}, Step{Do: Start, P: 1, Haste: linkDelay},
-		Step{Do: Salvage, P: 1, N: 2, Away: afterASecond})
+		Step{Do: Salvage, P: 1, N: 2, Away: beyondTheWindow})
 }
 
 // No write follows the snapshot, so nothing else reaches the log of p3.

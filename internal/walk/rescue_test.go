@@ -116,18 +116,18 @@ func TestASlowDiskIsExcusedOnlyWhileItIsBusy(t *testing.T) {
 		w.pace(1, func() int64 { return written })
 		w.deliver(1, 1, nil)
 		written += 5 * slowRate
-		<-time.After(5*time.Second + restTime + lastSecond)
+		<-time.After(5*time.Second + restTime + lossWindow)
 		require.Zero(t, w.owed(1))
 		<-time.After(time.Millisecond)
 		require.Equal(t, debt{aged: 2}, w.owed(1))
 	})
 }
 
-// afterASecond is the shortest wait after which a directory owes all deliveries.
-const afterASecond = lastSecond + linkDelay
+// beyondTheWindow is the shortest wait after which a directory owes all deliveries.
+const beyondTheWindow = lossWindow + linkDelay
 
 func TestASurvivorHasWhatFollowsAMissedVote(t *testing.T) {
 	story(t, Setting{Founders: 3}, everything,
 		Step{Do: Stop, P: 3}, Step{Do: Start, P: 3, Haste: linkDelay},
-		Step{Do: Salvage, P: 3, N: 3, Away: afterASecond, Unplugged: true}, Step{Do: Restore, N: 1})
+		Step{Do: Salvage, P: 3, N: 3, Away: beyondTheWindow, Unplugged: true}, Step{Do: Restore, N: 1})
 }

@@ -11,8 +11,8 @@ import (
 	"paxon/tob"
 )
 
-// lastSecond is the time before a crash whose deliveries a directory may lack.
-const lastSecond = time.Second
+// lossWindow is the time before a crash whose deliveries a directory may lack.
+const lossWindow = time.Second
 
 // witness sees all deliveries of one cluster. It knows the true order, and what each directory owes to a
 // backup. It is safe for concurrent use.
@@ -189,7 +189,7 @@ func (a *account) age() {
 		if a.written != nil {
 			idle -= diskTime(int(a.written()-p.written)) + restTime
 		}
-		if idle <= lastSecond {
+		if idle <= lossWindow {
 			return
 		}
 		a.aged = max(a.aged, p.next)

@@ -55,14 +55,15 @@ func unforcedStore(t *testing.T, engine string) (*nodetest.Cluster, map[process.
 
 // All processes are killed right after an acknowledgement. The process that has given it stays down.
 func TestWithoutFsyncsAKillLosesNothing(t *testing.T) {
-	set := func(kv.Item) (kv.Item, any) { return kv.Item{Exists: true, Value: []byte("v")}, nil }
 	for _, engine := range []string{"registers", "ordered", "generalized"} {
 		t.Run(engine, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				const keys = 10
 				c, at := unforcedStore(t, engine)
 				for key := range keys {
-					_, _, err := at[1].Change(t.Context(), strconv.Itoa(key), set)
+					_, _, err := at[1].Change(t.Context(), strconv.Itoa(key), func(kv.Item) (kv.Item, any) {
+						return kv.Item{Exists: true, Value: []byte("v")}, nil
+					})
 					require.NoError(t, err)
 				}
 				c.Kill()

@@ -57,7 +57,7 @@ func (c *certificates) set(key string, look func() filesState) {
 }
 
 // states looks at all files. Only one call runs at a time.
-func (c *certificates) states() (map[string]filesState, error) {
+func (c *certificates) states() map[string]filesState {
 	c.mu.Lock()
 	all := maps.Clone(c.files)
 	c.mu.Unlock()
@@ -65,7 +65,7 @@ func (c *certificates) states() (map[string]filesState, error) {
 	for key, look := range all {
 		states[key] = look()
 	}
-	return states, nil
+	return states
 }
 
 func collectFiles(out emitter, states map[string]filesState) {

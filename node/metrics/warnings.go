@@ -17,7 +17,7 @@ func (s Status) Warnings() map[string]string {
 
 // reviewFiles looks at all files of TLS and of secrets, and warns of those that are refused.
 func (m *Monitor) reviewFiles() (map[string]filesState, error) {
-	states, err := m.certificates.states()
+	states := m.certificates.states()
 	for key, s := range states {
 		text := ""
 		if s.Refused != nil {
@@ -26,7 +26,7 @@ func (m *Monitor) reviewFiles() (map[string]filesState, error) {
 		}
 		lasting.Of(m.Log()).SetFor(lasting.Files, key, text)
 	}
-	return states, err
+	return states, nil
 }
 
 // collectWarnings needs no event loop, so a slow scrape does not interrupt an alert.

@@ -202,9 +202,9 @@ func (e *ending) prepareCrash(ctx context.Context) (time.Duration, error) {
 		return 0, err
 	}
 	if l == busy {
-		return lastSecond + within(e.random, 0, lastSecond), nil
+		return lossWindow + within(e.random, 0, lossWindow), nil
 	}
-	return 0, e.observe(ctx, lastSecond, 0)
+	return 0, e.observe(ctx, lossWindow, 0)
 }
 
 // needSurvivor kills other processes until a bare majority is left. It spares the leader.

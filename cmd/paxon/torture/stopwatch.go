@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// lastSecond is the time before a crash whose deliveries a backup may lack.
-	lastSecond = time.Second
+	// lossWindow is the time before a crash whose deliveries a backup may lack.
+	lossWindow = time.Second
 	// longestLap is the most that one lap adds to a stopwatch. So a part of a second that a process leaves
 	// for its write has several laps, however slow the machine is.
 	longestLap = 50 * time.Millisecond
@@ -49,9 +49,9 @@ func (w *stopwatch) passed() time.Duration {
 
 // aged returns how many messages were delivered over a second ago, and the real time of that second.
 func (w *stopwatch) aged() (delivered int, second time.Duration) {
-	second = lastSecond
+	second = lossWindow
 	for _, l := range w.laps {
-		if w.passed()-l.passed > lastSecond {
+		if w.passed()-l.passed > lossWindow {
 			delivered, second = l.delivered, w.laps[len(w.laps)-1].ended.Sub(l.ended)
 		}
 	}
