@@ -3,6 +3,7 @@ package lookup
 import (
 	"context"
 	"errors"
+	"math"
 	"sync"
 	"time"
 )
@@ -11,15 +12,15 @@ import (
 var ErrSlow = errors.New("the lookup of its name takes too long, and another process has answered")
 
 // Among asks several processes at once, and returns their errors. Each call of ask must limit itself by
-// WithTimeout, with the same limit. Once one call has succeeded, the others get that limit once more, and
-// their lookups count. So a name without an answer does not hold up the processes that have one.
-// The error of a call that ends for that reason is ErrSlow.
+// WithTimeout. Once one call has succeeded, the lookups of the others get the limit to end. So a name without
+// an answer does not hold up the processes that have one. The error of a call that is still in a lookup then
+// is ErrSlow.
 func Among(
 	parent context.Context, processes int, limit time.Duration, ask func(ctx context.Context, i int) error,
 ) []error {
-	ctx, cancel := context.WithCancel(parent)
-	defer cancel()
-	last := time.AfterFunc(limit, cancel)
+	late, expire := context.WithCancel(context.WithoutCancel(parent))
+	defer expire()
+	last := time.AfterFunc(limit, expire)
 	last.Stop()
 	defer last.Stop()
 	answered := sync.OnceFunc(func() { last.Reset(limit) })
@@ -27,14 +28,30 @@ func Among(
 	var all sync.WaitGroup
 	for i := range errs {
 		all.Go(func() {
-			errs[i] = ask(ctx, i)
+			errs[i] = unlessSlow(parent, late, func(ctx context.Context) error { return ask(ctx, i) })
 			if errs[i] == nil {
 				answered()
-			} else if errors.Is(errs[i], context.Canceled) && parent.Err() == nil {
-				errs[i] = ErrSlow
 			}
 		})
 	}
 	all.Wait()
 	return errs
+}
+
+// unlessSlow calls ask, and gives it up with ErrSlow if it is in a lookup at the end of late.
+func unlessSlow(parent, late context.Context, ask func(context.Context) error) error {
+	ctx, cancel := context.WithCancel(parent)
+	defer cancel()
+	ctx, watch := AfterFunc(ctx, math.MaxInt64/2, func() {}) // It only tells which lookups run.
+	defer watch.Stop()
+	defer context.AfterFunc(late, func() {
+		if watch.pending() != "" {
+			cancel()
+		}
+	})()
+	err := ask(ctx)
+	if err != nil && ctx.Err() != nil && parent.Err() == nil {
+		return ErrSlow
+	}
+	return err
 }
