@@ -74,7 +74,7 @@ func checkOnce(restored []history.Entry) error {
 func (l legacy) checkDecided(restored []history.Entry) error {
 	claimed, known := l.claimed(restored), l.claimed(l.order)
 	same := commonPrefix(claimed, known)
-	// Nobody may have shown the last decisions, so the backup can have more than the whole order.
+	// The survivor may know decisions that no process has shown. Its backup is then longer than the order.
 	unseen := same == len(l.order)
 	if same < len(known) || same < len(claimed) && !unseen {
 		return fmt.Errorf("the decided part of the backup has %s, where the old cluster had %s: expected "+
