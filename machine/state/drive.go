@@ -7,7 +7,7 @@ import (
 )
 
 // Drive opens an empty Durable machine, and returns a Machine that passes each command on as an ApplyAll.
-// It is for tests without a replica. The marks are of no use for a restart.
+// It is for tests without a replica. The marks are of no use to a replica.
 func Drive(d Durable) (Machine, error) {
 	_, err := d.Open()
 	return driven{d}, err
@@ -16,11 +16,8 @@ func Drive(d Durable) (Machine, error) {
 type driven struct{ machine Durable }
 
 func (d driven) Apply(c Command) []byte {
-	e := Entry{Command: c.Bytes}
-	if c.Term > 0 {
-		e = InTerm(c.Term, c.Bytes)
-	}
-	return d.applyAll(c, e.Append(BeginParcel(nil, 0)))[0].Value
+	results, _ := DriveBatch(d.machine, c)
+	return results[0]
 }
 
 func (d driven) Snapshot() (Image, error) { return d.machine.Snapshot() }
@@ -30,20 +27,30 @@ func (d driven) Restore(r io.Reader) error {
 	if err := d.machine.Restore(r); err != nil {
 		return err
 	}
-	d.applyAll(Command{}, nil)
+	DriveBatch(d.machine)
 	return d.machine.Sync()
 }
 
-// applyAll applies a parcel in the place, the time, the version and the term of a command.
-func (d driven) applyAll(c Command, payload []byte) []Outcome {
+// DriveBatch gives an open machine some commands in one ApplyAll. It returns copies of the results, and the
+// mark that the machine must store. The commands of a replica's batch have one instance and one version.
+// As Drive, it is for tests without a replica.
+func DriveBatch(d Durable, commands ...Command) (results [][]byte, mark []byte) {
+	payload := BeginParcel(nil, 0)
+	for _, c := range commands {
+		payload = Entry{Command: c.Bytes}.Append(payload)
+	}
 	a := &Applier{}
 	a.adopt(Head{Order: tob.Checkpoint{Next: 1}})
-	a.agreed.Since, a.agreed.Term.Number = 1, c.Term
-	b := &Batch{
-		applier: a, parcel: openParcel(payload), own: true, next: c.At, version: c.Version, time: c.Time,
+	b := &Batch{applier: a, parcel: openParcel(payload), own: true}
+	a.config.Entering = func(uint32) {
+		c := commands[len(a.outcomes)]
+		a.last, b.time, b.version, b.term = c.At, c.Time, c.Version, c.Term
 	}
-	if d.machine.ApplyAll(b); !b.marked {
+	if d.ApplyAll(b); !b.marked {
 		panic("ApplyAll did not call Batch.Mark: store the mark in one write with the effects")
 	}
-	return a.outcomes
+	for _, o := range a.outcomes {
+		results = append(results, o.Value)
+	}
+	return results, a.mark()
 }
