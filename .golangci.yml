@@ -250,6 +250,7 @@ linters:
             - {pkg: paxon/tob/tobtest/broken, desc: *broken}
             - {pkg: paxon/seasons/table/tabletest/broken, desc: *broken}
             - {pkg: paxon/machine/machinetest/broken, desc: *broken}
+            - {pkg: paxon/internal/slips, desc: *broken}
             - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
             - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}
             - {pkg: paxon/examples/coded/broken, desc: *broken}

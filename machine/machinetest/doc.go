@@ -3,13 +3,17 @@
 // CheckMachine tests that without a cluster.
 //
 //	Implements   Run for go test, Check for any other program, Hunt for one seed; Simulate, Find,
-//	             CheckMachine
+//	             CheckProgram, CheckMachine
 //	Uses         rig, sim.Layered, conformance.Assumptions; Porcupine, sim/shrink, draw
 //
 // Properties:
 //
 //	SM1 to SM7                 as in package machine; package rig has their judge
 //	SM8 Working                as in package machine; runs with terms end with faults that do not heal
+//	DM1 Batches                a Durable machine has the same results and states however its commands are
+//	                           split into batches
+//	DM2 Restart                after a restart on its disk, a Durable machine returns a mark since its last
+//	                           Sync, and has the state of that mark
 //	Detection of differences   replicas report only real differences, with the right command, and one that
 //	                           differs from a majority stops
 //	Near time                  one wrong clock does not move the agreed time far ahead, if each replica

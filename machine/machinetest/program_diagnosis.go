@@ -38,7 +38,7 @@ func (s *subject) experiment(commands []command, do func(r *reference) *finding)
 
 // diagnose returns the cause of the finding of a run, or that finding. It repeats experiments so many times.
 func (s *subject) diagnose(o outcome, times int) *finding {
-	if o.finding.mistake != Differs {
+	if !o.finding.mistake.isDifference() {
 		return o.finding
 	}
 	cause := s.experiment(o.commands, func(r *reference) *finding {
@@ -97,7 +97,7 @@ func (r *reference) applyAgain(times int) *finding {
 func (r *reference) wait() {
 	const century, odd = 100 * 365 * 24 * time.Hour, 25*time.Hour + 61*time.Second + 1_001_001
 	days := int(century/odd) / (len(r.commands) + trials)
-	time.Sleep(time.Duration(max(days, 1)) * odd)
+	r.subject.sleep(time.Duration(max(days, 1)) * odd)
 }
 
 // applyLater changes the time.

@@ -19,6 +19,10 @@ const (
 	SharesState     Mistake = "the image shares memory with the machine"
 	IgnoresVersion  Mistake = "the new version changes behaviour without asking for the version in force"
 	MixesImages     Mistake = "the two versions do not understand each other's images"
+	MissesBatch     Mistake = "the machine acts differently if commands share an ApplyAll"
+	ForgetsState    Mistake = "the machine has another state after a restart on its disk"
+	LosesMark       Mistake = "the machine does not return the mark of its state after a restart"
+	HidesDurable    Mistake = "the machine has a disk, but is not Durable"
 	BreaksInvariant Mistake = "the machine breaks the invariant"
 	BreaksModel     Mistake = "the machine breaks the model"
 	Fails           Mistake = "the program panics or returns an error"
@@ -32,6 +36,9 @@ const (
 //
 // Deprecated: A replica copies each result, so a machine may change an earlier one.
 const ChangesBytes Mistake = "the machine changes bytes that it does not own"
+
+// isDifference reports whether two machines have differed. Chance or the clock may be the true cause of that.
+func (m Mistake) isDifference() bool { return m == Differs || m == MissesBatch || m == ForgetsState }
 
 // advice says what to do.
 func (m Mistake) advice() string {
@@ -50,6 +57,17 @@ func (m Mistake) advice() string {
 			"commands that the previous version does not know.",
 		MixesImages: "Let Restore read the previous format. Until a command has had the new " +
 			"Command.Version, write the previous format, and keep new fields empty.",
+		MissesBatch: "Let each command read the writes of the earlier commands of its batch, also by " +
+			"iterators and through caches. Read from the transaction, and not from the database. Take Time " +
+			"and Term from each command. Let no result depend on where a batch begins.",
+		ForgetsState: "Let Open load all that the machine keeps in memory, as Restore does. Store each " +
+			"change in the write that has the mark. Let Restore replace the stored state, and not only a " +
+			"cache.",
+		LosesMark: "Store Batch.Mark in the write that has the effects, also for a batch without commands. " +
+			"Return those bytes from Open. Let Sync store all earlier writes. Let Reopen use the disk of " +
+			"the closed machine, which Close must keep.",
+		HidesDurable: "Give the machine the methods Open, ApplyAll and Sync. Let a wrapper embed " +
+			"machine.Durable, and not machine.Machine. Otherwise each start applies the history again.",
 		BreaksInvariant: "Let Apply check each command against the state. Its caller may have seen an " +
 			"older state, or have lost the lead.",
 		BreaksModel: "Correct Apply, Read or the Model. An earlier command of the run may be the cause.",

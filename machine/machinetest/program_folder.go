@@ -83,7 +83,7 @@ const (
 
 // report leaves the folder of a test's failure in a directory, and returns the message for that test.
 func (f *Failure) report(test, parent string) string {
-	if f.Mistake == ShowsNothing {
+	if f.Mistake == ShowsNothing || f.Mistake == HidesDurable { // No run has failed.
 		return f.Error()
 	}
 	levels := strings.Split(test, "/")

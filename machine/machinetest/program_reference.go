@@ -32,6 +32,7 @@ type specimen struct {
 	state.Machine               // As the program has made it.
 	driven        state.Machine // The same. A Durable one gets its commands by ApplyAll.
 	old           bool
+	closed        bool
 	applied       int    // Its state is that after so many commands.
 	result        []byte // The last one.
 }
@@ -54,7 +55,8 @@ func (s *subject) specimen(old bool) *specimen {
 }
 
 func (m *specimen) close() {
-	if c, ok := m.Machine.(io.Closer); ok {
+	if c, ok := m.Machine.(io.Closer); ok && !m.closed {
+		m.closed = true
 		_ = c.Close() // A crashed process reports nothing either.
 	}
 }
@@ -100,13 +102,20 @@ func (r *reference) extend(c command) {
 
 // advance gives a machine its next command, and compares it.
 func (r *reference) advance(m *specimen) *finding {
-	c, result := r.commands[m.applied], r.results[m.applied]
-	m.apply(c)
-	if !bytes.Equal(m.result, result) {
-		return found(Differs, "returns another result for %s, %s:%s",
-			c.name, brief(c.Bytes), contrast(string(m.result), string(result)))
+	m.apply(r.commands[m.applied])
+	if f := r.compareResult(m.applied-1, m.result); f != nil {
+		return f
 	}
 	return r.compare(m)
+}
+
+// compareResult compares the result of the command with an index.
+func (r *reference) compareResult(i int, result []byte) *finding {
+	if c := r.commands[i]; !bytes.Equal(result, r.results[i]) {
+		return found(Differs, "returns another result for %s, %s:%s",
+			c.name, brief(c.Bytes), contrast(string(result), string(r.results[i])))
+	}
+	return nil
 }
 
 // follow advances a machine until it has so many commands, or differs.

@@ -21,8 +21,8 @@ type run struct {
 	outcome
 	cluster   *cluster
 	plan      plan
-	began     time.Time
 	reference *reference
+	durable   bool
 	guests    map[process.ID]*guest   // The last incarnations.
 	old       map[process.ID]bool     // These start with the previous version.
 	drawn     map[string][]byte       // The commands, by name.
@@ -67,9 +67,11 @@ func (s *subject) play(p plan, trace *sim.Trace) outcome {
 	}
 	r.thrown, r.awaits = map[uint64][]byte{}, map[*rig.Replica]uint64{}
 	s.bubble(func() {
-		r.began = time.Now()
 		r.prepare(trace)
 		r.runCluster()
+		if r.durable {
+			r.guard(0, r.replayOnDisk)
+		}
 		if p.seed%2 == 1 {
 			r.guard(0, r.replayYearsLater)
 		}
@@ -85,6 +87,7 @@ func (r *run) runCluster() {
 	defer r.close()
 	r.guard(0, func() *finding {
 		r.reference = r.subject.reference()
+		_, r.durable = r.reference.machine.Machine.(state.Durable)
 		return nil
 	})
 	r.cluster.Guard(r.story)
@@ -98,7 +101,7 @@ func (r *run) replayYearsLater() *finding {
 	const years = 11*366*24*time.Hour + 45*24*time.Hour + 7*time.Hour + 61*time.Second + 1_001_001
 	var i image
 	of, cut := r.reference, int(r.plan.seed/2%uint64(len(r.commands)+1))
-	time.Sleep(years)
+	r.sleep(years)
 	if f := of.with(false, func(m *specimen) (f *finding) {
 		if f = of.follow(m, cut); f == nil {
 			i, f = of.imageOf(m, cut)
@@ -107,7 +110,7 @@ func (r *run) replayYearsLater() *finding {
 	}); f != nil {
 		return blame(f, f.mistake, "replays its commands years later, and")
 	}
-	time.Sleep(years)
+	r.sleep(years)
 	r.transfers = append(r.transfers, transfer{image: i})
 	return of.with(false, func(m *specimen) (f *finding) {
 		if f = of.restore(m, i); f == nil {
@@ -187,7 +190,12 @@ func (r *run) close() {
 
 // now moves the clock of the bubble to the time of the run, and returns that.
 func (r *run) now() time.Time {
-	time.Sleep(time.Until(r.began.Add(r.cluster.World.Now() * time.Duration(r.plan.pace))))
+	const began = 946_684_800 // Each bubble begins in 2000.
+	at := time.Unix(began, 0).Add(r.cluster.World.Now() * time.Duration(r.plan.pace))
+	if r.t == nil {
+		return at
+	}
+	time.Sleep(time.Until(at))
 	return time.Now()
 }
 

@@ -75,6 +75,10 @@ func (s *subject) replay(seed uint64) *Failure {
 
 // bubble calls do with a clock that begins at a fixed time, and moves only by time.Sleep.
 func (s *subject) bubble(do func()) {
+	if s.t == nil {
+		do()
+		return
+	}
 	defer func() {
 		if v := recover(); v != nil {
 			s.t.Fatalf("machinetest: %v: expected a test outside of synctest.Test, and a machine whose "+
@@ -82,4 +86,11 @@ func (s *subject) bubble(do func()) {
 		}
 	}()
 	synctest.Test(s.t, func(*testing.T) { do() })
+}
+
+// sleep moves the clock of a bubble.
+func (s *subject) sleep(d time.Duration) {
+	if s.t != nil {
+		time.Sleep(d)
+	}
 }

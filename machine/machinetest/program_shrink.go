@@ -39,7 +39,7 @@ func (s *subject) explain(p plan, o outcome) *Failure {
 // shrink returns a plan with few steps that has the same kind of finding.
 func (s *subject) shrink(p plan, first outcome, cause Mistake) plan {
 	kind := first.finding.mistake
-	if kind == Differs { // No command may make replicas differ, not even one that the program would not draw.
+	if kind.isDifference() { // No command may cause one, not even a command that the program would not draw.
 		p.pinned = first.thrown
 	}
 	fails := func(steps []step) ([]step, bool) {

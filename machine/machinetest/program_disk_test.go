@@ -1,0 +1,142 @@
+package machinetest_test
+
+import (
+	"errors"
+	"maps"
+	"math/rand/v2"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/slips"
+	"paxon/machine"
+	"paxon/machine/machinetest"
+)
+
+func TestSimulateNamesTheSlipOfADurableMachine(t *testing.T) {
+	for slip, c := range map[slips.Slip]struct {
+		mistake machinetest.Mistake
+		words   string
+	}{
+		slips.BatchUnread:     {machinetest.MissesBatch, "in one ApplyAll, and returns another result"},
+		slips.BatchOfOneTime:  {machinetest.MissesBatch, "Take Time and Term from each command"},
+		slips.OpenWithoutLoad: {machinetest.ForgetsState, "Let Open load"},
+		slips.RestoreInMemory: {machinetest.ForgetsState, "not only a cache"},
+		slips.MarkAtSync:      {machinetest.ForgetsState, "without a Sync"},
+		slips.NoEmptyMark:     {machinetest.LosesMark, "an ApplyAll without commands and a Sync, and gets"},
+	} {
+		t.Run(string(slip), func(t *testing.T) {
+			p := slips.Program(slip)
+			p.Seeds, p.Commands = 50, 24
+			f := machinetest.Find(t, p)
+			require.NotNil(t, f)
+			require.Equal(t, c.mistake, f.Mistake, f)
+			require.ErrorContains(t, f, c.words)
+		})
+	}
+}
+
+func TestSimulateNamesAWrapperThatHidesDurable(t *testing.T) {
+	f := machinetest.Find(t, slips.Wrapped())
+	require.NotNil(t, f)
+	require.Equal(t, machinetest.HidesDurable, f.Mistake)
+	require.ErrorContains(t, f, "New returns a slips.Wrapper")
+	require.Equal(t, f.Error(), f.Report("TestBank", t.TempDir()), "no seed replays it")
+}
+
+// lazyBank works on a copy of its disk, which only Sync stores. It also reuses the buffer of its results, and
+// counts the calls of Close.
+type lazyBank struct {
+	*slips.Bank
+	stored *slips.Disk
+	result []byte
+	closes int
+}
+
+func copyOf(d *slips.Disk) *slips.Disk {
+	return &slips.Disk{Balances: maps.Clone(d.Balances), Frozen: maps.Clone(d.Frozen), Mark: d.Mark}
+}
+
+func (m *lazyBank) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		m.result = append(m.result[:0], m.Apply(b.Command())...)
+		clear(b.Command().Bytes)
+		b.Return(m.result)
+	}
+	m.Disk.Mark = b.Mark()
+}
+
+func (m *lazyBank) Sync() error {
+	*m.stored = *copyOf(m.Disk)
+	return nil
+}
+
+func (m *lazyBank) Close() error {
+	m.closes++
+	return nil
+}
+
+// lazyBanks is the program of such machines. It lists all that it has made.
+func lazyBanks(made *[]*lazyBank) machinetest.Program[*lazyBank] {
+	open := func(d *slips.Disk) *lazyBank {
+		*made = append(*made, &lazyBank{Bank: slips.New(copyOf(d), ""), stored: d})
+		return (*made)[len(*made)-1]
+	}
+	command := func(r *rand.Rand, m *lazyBank) []byte { return slips.Program("").Command(r, m.Bank) }
+	return machinetest.Program[*lazyBank]{
+		New:     func() *lazyBank { return open(slips.NewDisk()) },
+		Reopen:  func(closed *lazyBank) *lazyBank { return open(closed.stored) },
+		Command: command, Job: command, Seeds: 16,
+	}
+}
+
+// The results of both machines have the position, the time, the version and the term of their commands.
+func TestSimulatePassesCorrectDurableMachines(t *testing.T) {
+	direct := slips.Program("")
+	direct.Job, direct.Seeds = direct.Command, 16
+	machinetest.Simulate(t, direct)
+
+	var made []*lazyBank
+	machinetest.Simulate(t, lazyBanks(&made))
+	for _, m := range made {
+		require.Equal(t, 1, m.closes)
+	}
+}
+
+func TestSimulateChecksNoRestartWithoutReopen(t *testing.T) {
+	p := slips.Program(slips.OpenWithoutLoad)
+	p.Reopen, p.Seeds = nil, 8
+	machinetest.Simulate(t, p)
+}
+
+func TestSimulateNamesAReopenOnAnotherDisk(t *testing.T) {
+	p := slips.Program("")
+	p.Reopen = func(*slips.Bank) *slips.Bank { return p.New() }
+	f := machinetest.Find(t, p)
+	require.NotNil(t, f)
+	require.Equal(t, machinetest.LosesMark, f.Mistake)
+	require.ErrorContains(t, f, "gets no mark from Open")
+}
+
+func TestAReopenThatPanicsClosesNoMachineTwice(t *testing.T) {
+	var made []*lazyBank
+	p := lazyBanks(&made)
+	p.Reopen = func(*lazyBank) *lazyBank { panic(errors.New("the file is locked")) }
+	f := machinetest.Find(t, p)
+	require.NotNil(t, f)
+	require.Equal(t, machinetest.Fails, f.Mistake)
+	require.ErrorContains(t, f, "the file is locked")
+	for _, m := range made {
+		require.Equal(t, 1, m.closes)
+	}
+}
+
+func TestCheckProgramNeedsNoTest(t *testing.T) {
+	p := slips.Program("")
+	p.Seeds = 4
+	require.NoError(t, machinetest.CheckProgram(p))
+	p = slips.Program(slips.BatchUnread)
+	require.EqualError(t, machinetest.CheckProgram(p), machinetest.Find(t, p).Error())
+	p.New = nil
+	require.ErrorContains(t, machinetest.CheckProgram(p), "no New")
+}
