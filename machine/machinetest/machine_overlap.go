@@ -37,8 +37,8 @@ func (t *trial) begin(step func()) (await func(), inTime bool) {
 	select {
 	case <-done:
 		return await, true
-	case <-time.After(firstPatience >> t.timeouts):
-		t.timeouts++
+	case <-time.After(firstPatience >> *t.timeouts):
+		*t.timeouts++
 		return await, false
 	}
 }

@@ -1,0 +1,11 @@
+//go:build long
+
+package machinetest_test
+
+import (
+	"testing"
+
+	"paxon/internal/slips"
+)
+
+func TestTenThousandCommandsHideNoShortState(t *testing.T) { findsInBulk(t, slips.List(1_009, 8_980)) }
