@@ -82,7 +82,7 @@ func Entries() []Entry {
 	var all []Entry
 	for _, of := range []func() []Entry{
 		registers, consensuses, leaders, omegas, links, broadcasts, changes, compositions, reads, machines,
-		stores, memberships, tables, byzantine,
+		stores, programs, memberships, tables, byzantine,
 	} {
 		all = append(all, of()...)
 	}
