@@ -91,18 +91,20 @@ type slot struct {
 
 // layout is the form of a struct in an image.
 type layout struct {
-	written  []slot           // In their order. A name may occur twice.
-	dropped  []slot           // The option inline leaves out a field whose name is taken.
-	nested   []slot           // Embedded structs that are not flattened, because one of their names is taken.
-	read     map[string]slot  // Where the value with a name goes.
-	visible  map[string][]int // The index of the first field with a name that Go shows.
-	holdsMap bool             // A value can hold a map.
-	isArray  bool             // The image has no names.
+	written      []slot           // In their order. A name may occur twice.
+	dropped      []slot           // The option inline leaves out a field whose name is taken.
+	nested       []slot           // Embedded structs that are not flattened, because one of their names is taken.
+	read         map[string]slot  // Where the value with a name goes.
+	visible      map[string][]int // The index of the first field with a name that Go shows.
+	holdsMap     bool             // A value can hold a map.
+	holdsPointer bool             // A value can hold a pointer whose methods may write nil.
+	isArray      bool             // The image has no names.
 }
 
 // layoutOf returns the layout of a struct that does not flatten for ever.
 func layoutOf(t reflect.Type) *layout {
-	l := &layout{read: map[string]slot{}, visible: map[string][]int{}, holdsMap: holdsMap(t)}
+	l := &layout{read: map[string]slot{}, visible: map[string][]int{}}
+	l.holdsMap, l.holdsPointer = holds(t, isMap), holds(t, isCodedPointer)
 	for _, f := range slices.Backward(reflect.VisibleFields(t)) {
 		if f.IsExported() || f.Anonymous {
 			l.visible[cmp.Or(tagOf(f).Name, f.Name)] = f.Index

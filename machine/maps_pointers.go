@@ -1,0 +1,105 @@
+package machine
+
+import (
+	"encoding"
+	"reflect"
+	"time"
+
+	"github.com/vmihailenco/msgpack/v5"
+)
+
+// The library writes a pointer as its value, and reads nil as a nil pointer. So it loses a pointer whose
+// value is written as nil, such as one to an empty regexp or URL. This file writes empty bytes for such a
+// pointer if its type reads them, and refuses it otherwise.
+
+// These are values in MessagePack.
+const (
+	encodedNil = "\xc0"
+	emptyBytes = "\xc4\x00"
+)
+
+// mayWriteNil reports whether a type is a pointer whose value the library may write as nil.
+func mayWriteNil(t reflect.Type) bool {
+	if t.Kind() != reflect.Pointer || t.Elem() == reflect.TypeFor[time.Time]() {
+		return false
+	}
+	switch t.Elem().Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map, reflect.Interface:
+		return true
+	default:
+		return encodesItself(t) || isOpaque(t.Elem())
+	}
+}
+
+// pointer writes a pointer that is not nil. It reports whether empty bytes stand in for nil.
+func (o *orderly) pointer(p reflect.Value) (emptied bool, err error) {
+	from := o.Len()
+	isNil := func() bool { return err == nil && (o.Len() == from || string(o.Bytes()[from:]) == encodedNil) }
+	if err = o.e.EncodeValue(p); isNil() {
+		o.Truncate(from)
+		err = o.e.EncodeValue(asMarshaler(p))
+	}
+	if !isNil() {
+		return false, err
+	}
+	o.Truncate(from)
+	_, err = o.WriteString(emptyBytes)
+	return true, err
+}
+
+// asMarshaler puts a pointer into the interface that the library prefers, so that the library calls its
+// method. Otherwise that call depends, for a pointer to a nil slice or map, on the types written earlier.
+func asMarshaler(p reflect.Value) reflect.Value {
+	for _, marshaler := range []reflect.Type{
+		reflect.TypeFor[msgpack.CustomEncoder](), reflect.TypeFor[msgpack.Marshaler](),
+		reflect.TypeFor[encoding.BinaryMarshaler](), reflect.TypeFor[encoding.TextMarshaler](),
+	} {
+		if p.Type().Implements(marshaler) {
+			return p.Convert(marshaler)
+		}
+	}
+	return p
+}
+
+// isWrittenAsNil reports whether the library would lose a pointer. The image reports all other failures.
+func isWrittenAsNil(p reflect.Value) bool {
+	return succeeds(func() bool {
+		emptied, _ := newOrderly().pointer(p)
+		return emptied
+	})
+}
+
+// ofFragilePointer copies a pointer for which mayWriteNil holds. A value that is written as nil is zero once
+// element has copied it, unless it is an interface.
+func (c *copier) ofFragilePointer(at site, element detach) detach {
+	return func(p reflect.Value) {
+		was, copied := p.Elem(), p.Elem()
+		if c.paused || element != nil {
+			copied = c.copied(element, was)
+		}
+		suspected := copied.IsZero() || was.Kind() == reflect.Interface
+		canWait := c.paused && (was.IsZero() || was.Kind() == reflect.Interface)
+		if suspected && !canWait && isWrittenAsNil(p) {
+			copied = c.fromEmptyBytes(at, p)
+		}
+		p.Set(copied.Addr())
+	}
+}
+
+// fromEmptyBytes returns what the type of a pointer makes of empty bytes. It fails the image unless that is
+// the pointer's value.
+func (c *copier) fromEmptyBytes(at site, p reflect.Value) reflect.Value {
+	back := reflect.New(at.Type.Elem())
+	comesBack := func() bool {
+		err := msgpack.Unmarshal([]byte(emptyBytes), back.Interface())
+		return err == nil && (isWrittenAsNil(back) || isEquivalent(p.Elem(), back.Elem()))
+	}
+	switch {
+	case !encodesItself(at.Type):
+		c.fail(at, "a pointer to nil would come back as nil", "let it point to an empty value")
+	case !succeeds(comesBack):
+		c.fail(at, "its value is written as nil, so the pointer would come back as nil",
+			"let its methods write and read that value as some bytes")
+	}
+	return back.Elem()
+}
