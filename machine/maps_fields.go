@@ -93,7 +93,7 @@ type slot struct {
 type layout struct {
 	written      []slot           // In their order. A name may occur twice.
 	dropped      []slot           // The option inline leaves out a field whose name is taken.
-	nested       []slot           // Embedded structs that are not flattened, because one of their names is taken.
+	nested       []slot           // Embedded structs that are not flattened, because a name is taken.
 	read         map[string]slot  // Where the value with a name goes.
 	visible      map[string][]int // The index of the first field with a name that Go shows.
 	holdsMap     bool             // A value can hold a map.

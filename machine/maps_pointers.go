@@ -2,6 +2,7 @@ package machine
 
 import (
 	"encoding"
+	"fmt"
 	"reflect"
 	"time"
 
@@ -31,20 +32,36 @@ func mayWriteNil(t reflect.Type) bool {
 	}
 }
 
-// pointer writes a pointer that is not nil. It reports whether empty bytes stand in for nil.
+func isCodedPointer(t reflect.Type) bool { return mayWriteNil(t) && encodesItself(t) }
+
+// wroteNil reports whether nil, or nothing, was written from an offset on.
+func (o *orderly) wroteNil(from int) bool {
+	return o.Len() == from || string(o.Bytes()[from:]) == encodedNil
+}
+
+// pointer lets the library write a pointer that is not nil. It reports whether empty bytes stand in for nil.
 func (o *orderly) pointer(p reflect.Value) (emptied bool, err error) {
 	from := o.Len()
-	isNil := func() bool { return err == nil && (o.Len() == from || string(o.Bytes()[from:]) == encodedNil) }
-	if err = o.e.EncodeValue(p); isNil() {
+	if err = o.e.EncodeValue(p); err == nil && o.wroteNil(from) {
 		o.Truncate(from)
 		err = o.e.EncodeValue(asMarshaler(p))
 	}
-	if !isNil() {
+	if err != nil || !o.wroteNil(from) {
 		return false, err
 	}
 	o.Truncate(from)
 	_, err = o.WriteString(emptyBytes)
 	return true, err
+}
+
+// plainPointer writes a pointer without methods for encoding. The copier has refused most that would be nil,
+// but it cannot see a function that is registered with the library.
+func (o *orderly) plainPointer(p reflect.Value) error {
+	from := o.Len()
+	if err := o.value(p.Elem()); err != nil || !o.wroteNil(from) {
+		return err
+	}
+	return fmt.Errorf("a %v is written as nil", p.Type())
 }
 
 // asMarshaler puts a pointer into the interface that the library prefers, so that the library calls its

@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"net/url"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -28,8 +29,8 @@ func (b *blob) DecodeMsgpack(d *msgpack.Decoder) error { return d.Decode(&b.byte
 // marker is nil in MessagePack, and reads anything.
 type marker struct{}
 
-func (marker) MarshalMsgpack() ([]byte, error) { return msgpack.Marshal(nil) }
-func (*marker) UnmarshalMsgpack([]byte) error  { return nil }
+func (*marker) MarshalMsgpack() ([]byte, error) { return msgpack.Marshal(nil) }
+func (*marker) UnmarshalMsgpack([]byte) error   { return nil }
 
 // filter writes no bytes if it is on, so its empty form is not its zero value. T decides when it is copied.
 type filter[T any] struct {
@@ -75,6 +76,7 @@ func TestAPointerToAnEmptyValueComesBack(t *testing.T) {
 	comesBackEverywhere(t, regexp.MustCompile(""))
 	comesBackEverywhere(t, &url.URL{})
 	comesBackEverywhere(t, &marker{})
+	comesBackEverywhere(t, &letters{})
 	comesBackEverywhere(t, &filter[int]{on: true})
 	comesBackEverywhere(t, &filter[[]int]{on: true})
 	comesBack(t, numbers{1}) // From now on, the library skips the methods of a pointer to nil.
@@ -102,16 +104,19 @@ func (n *nullable) EncodeMsgpack(e *msgpack.Encoder) error {
 
 func TestAPointerThatWouldBeNilFailsTheImage(t *testing.T) {
 	type rule struct{ Limit *unset }
+	type null struct{ Valid bool }
+	msgpack.Register(null{}, func(e *msgpack.Encoder, _ reflect.Value) error { return e.EncodeNil() }, nil)
 	for says, image := range map[string]machine.Image{
 		"rule.Limit, a *machine_test.unset: its value is written as nil": imageOf(rule{&unset{}}),
 
-		"a *machine_test.unset: its value":    imageOf(&unset{1}),
-		"a *machine_test.nullable: its value": imageOf(&nullable{}),
-		"a *msgpack.RawMessage: its value":    imageOf(&msgpack.RawMessage{0xc0}),
-		"a *error: a pointer to nil":          imageOf(new(error)),
-		"a *interface {}: a pointer to nil":   imageOf(new(any([]int(nil)))),
-		"regexp.Regexp: an interface forgets": imageOf[any](regexp.MustCompile("")),
-		"url.URL: an interface forgets":       imageOf[fmt.Stringer](&url.URL{}),
+		"a *machine_test.unset: its value":       imageOf(&unset{1}),
+		"a *machine_test.nullable: its value":    imageOf(&nullable{}),
+		"a *msgpack.RawMessage: its value":       imageOf(&msgpack.RawMessage{0xc0}),
+		"a *machine_test.null is written as nil": imageOf(&null{}),
+		"a *error: a pointer to nil":             imageOf(new(error)),
+		"a *interface {}: a pointer to nil":      imageOf(new(any([]int(nil)))),
+		"regexp.Regexp: an interface forgets":    imageOf[any](regexp.MustCompile("")),
+		"url.URL: an interface forgets":          imageOf[fmt.Stringer](&url.URL{}),
 	} {
 		assert.ErrorContains(t, image(io.Discard), says)
 	}
