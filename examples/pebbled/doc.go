@@ -1,5 +1,6 @@
 // Package pebbled is an example of a Durable machine: a key-value store on Pebble. Its state may be larger
-// than memory, and a restart reads no image.
+// than memory, and a restart reads no image. Read examples/bank first: it explains the rules, uses all
+// checkers, and compiles with any Go.
 //
 //	Implements   machine.Durable
 //	Uses         Pebble, without its write-ahead log: the history of the replica takes that place
