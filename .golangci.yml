@@ -254,6 +254,10 @@ linters:
             - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
             - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}
             - {pkg: paxon/examples/coded/broken, desc: *broken}
+        bbolt:
+          files: ["!${config-path}/examples/bank/*.go"]
+          deny:
+            - {pkg: go.etcd.io/bbolt, desc: "only examples/bank has this database, so that no other program links it"}
         heavy:
           files:
             - "!${config-path}/wire/**.go"

@@ -29,6 +29,13 @@ func TestModulesThatAnImporterLinks(t *testing.T) {
 	}
 }
 
+// An importer of any package but the example must not get the example's database.
+func TestOnlyTheBankLinksBbolt(t *testing.T) {
+	const format = `{{range .Imports}}{{if eq . "go.etcd.io/bbolt"}}{{$.ImportPath}}{{end}}{{end}}`
+	// The bank is a program, which no package can import.
+	require.Equal(t, []string{"paxon/examples/bank"}, listed(t, format, "paxon/..."))
+}
+
 func TestADeployedProgramHasNoTests(t *testing.T) {
 	for _, pkg := range []string{"client", "machine", "command/serve"} {
 		for _, imported := range listed(t, "{{.ImportPath}}", "../../"+pkg) {
