@@ -27,7 +27,7 @@ const (
 // and Restore must fill.
 type bank struct {
 	db   *bbolt.DB
-	file string
+	file string // The database forgets its path at Close.
 }
 
 var _ machine.Durable = (*bank)(nil)

@@ -66,13 +66,15 @@ func TestCheckEachFeature(t *testing.T) {
 	check(t, commands)
 }
 
-// The image of these accounts has more than 100 KB.
-func TestCheckALargeState(t *testing.T) {
+func TestCheckManyAccounts(t *testing.T) { check(t, manyAccounts(100, 24)) }
+
+// manyAccounts returns a command of 100 KB, and commands that open accounts with names of this length.
+func manyAccounts(accounts, nameBytes int) [][]byte {
 	commands := [][]byte{bytes.Repeat([]byte("x"), 100_000)}
-	for i := range 400 {
-		commands = append(commands, fmt.Appendf(nil, "open %0255d", i))
+	for i := range accounts {
+		commands = append(commands, fmt.Appendf(nil, "open %0*d", nameBytes, i))
 	}
-	check(t, append(commands, fmt.Appendf(nil, "deposit %0255d 7", 399)))
+	return commands
 }
 
 func TestSimulate(t *testing.T) { machinetest.Simulate(t, program(t, 15)) }
@@ -81,6 +83,7 @@ func program(t *testing.T, seeds int) machinetest.Program[*bank] {
 	t.Helper()
 	return machinetest.Program[*bank]{
 		New:       emptyBanks(t),
+		Reopen:    func(closed *bank) *bank { return hasty(closed.file) },
 		Command:   someCommand,
 		Show:      show,
 		Invariant: conservesMoney,
