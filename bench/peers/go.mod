@@ -120,3 +120,6 @@ require (
 )
 
 replace paxon => ../..
+
+// Paxon's example on bbolt must not raise the database of raft-boltdb, on which docs/from-raft.md has figures.
+replace go.etcd.io/bbolt => go.etcd.io/bbolt v1.3.6
