@@ -32,12 +32,13 @@ type relay struct {
 
 // checkRelays tries the rules of images at all cuts.
 func (t *trial) checkRelays() error {
-	pair := [2]state.Machine{t.empty(), t.empty()}
-	blank, err := t.image(pair[0], hop{})
-	if err != nil {
-		return fmt.Errorf("machinetest: an empty machine must have an image: %w", err)
+	r, n := &relay{pair: [2]state.Machine{t.empty(), t.empty()}}, len(t.commands)
+	var err error
+	if r.blank, err = t.image(r.pair[0], hop{}); errors.Is(err, errRefused) {
+		return nil // The machines could not begin anew.
+	} else if err != nil {
+		return breach("an empty machine must have an image", 0, err)
 	}
-	r, n := relay{pair, blank}, len(t.commands)
 	for from := 0; from <= n; from += span {
 		if err := r.checkPiece(t, from); err != nil {
 			return err
@@ -50,7 +51,7 @@ func (t *trial) checkRelays() error {
 }
 
 // checkPiece does the relays of the piece whose cuts begin at a command.
-func (r relay) checkPiece(whole *trial, from int) error {
+func (r *relay) checkPiece(whole *trial, from int) error {
 	n := len(whole.commands)
 	low, high := max(from-span, 0), min(from+2*span, n)
 	head := min(span, low)
@@ -77,7 +78,7 @@ type cuts struct{ first, last, stride int }
 
 // checkCuts does two relays. In the first, each image is written at once, and its target has missed the
 // commands since the last cut. In the second, the source first goes some commands ahead.
-func (r relay) checkCuts(t *trial, c cuts, ahead int) error {
+func (r *relay) checkCuts(t *trial, c cuts, ahead int) error {
 	var atOnce, late []hop
 	for cut := c.first; cut <= c.last; cut += c.stride {
 		atOnce = append(atOnce, hop{cut: cut, later: cut})
@@ -90,23 +91,27 @@ func (r relay) checkCuts(t *trial, c cuts, ahead int) error {
 }
 
 // check does some hops, and names the rule that a failure breaks.
-func (r relay) check(t *trial, hops []hop) error {
+func (r *relay) check(t *trial, hops []hop) error {
+	if _, err := r.run(t, hops); err == nil {
+		return nil
+	}
+	// These machines have had other commands, unlike those of a cluster. A correct cache may remember them.
+	r.pair, t = [2]state.Machine{t.empty(), t.empty()}, t.with(t.commands)
+	if err := t.checkApply(2); err != nil {
+		return err
+	}
 	done, err := r.run(t, hops)
 	if err == nil {
 		return nil
 	}
 	// A lost part may show only some hops later. New machines repeat each hop, with one rule at a time.
-	again := t.with(t.commands)
-	if err := again.checkApply(); err != nil {
-		return err
-	}
-	for _, h := range slices.Backward(append([]hop{again.farHop(0)}, done...)) {
-		if _, _, err := again.checkOneImage(h); err != nil {
+	for _, h := range slices.Backward(append([]hop{t.farHop(0)}, done...)) {
+		if _, _, err := t.checkOneImage(h); err != nil {
 			return err
 		}
 	}
 	if len(done) > 0 {
-		if err := again.checkImages(done[len(done)-1].cut); err != nil {
+		if err := t.checkImages(done[len(done)-1].cut); err != nil {
 			return err
 		}
 	}
@@ -116,22 +121,25 @@ func (r relay) check(t *trial, hops []hop) error {
 
 // run does some hops. The source of each is the target of the next, so a hop need not say what its target has
 // used. The result is the hops that have begun.
-func (r relay) run(t *trial, hops []hop) (done []hop, err error) {
+func (r *relay) run(t *trial, hops []hop) (done []hop, err error) {
 	source, target := r.pair[0], r.pair[1]
 	if err := errors.Join(t.resume(target, r.blank, 0), restore(source, r.blank)); err != nil {
 		return nil, err
 	}
 	applied, used := 0, t.length()
 	for _, h := range hops {
-		h.used = used
-		done = append(done, h)
 		if err := t.apply(source, applied, h.cut); err != nil {
 			return done, err
 		}
-		if err := t.pass(source, target, h); err != nil {
+		h.used, applied = used, h.cut
+		err := t.pass(source, target, h)
+		if errors.Is(err, errRefused) {
+			continue // A machine may refuse a snapshot in some states.
+		}
+		if done = append(done, h); err != nil {
 			return done, err
 		}
-		source, target, applied, used = target, source, h.cut, h.later
+		source, target, used = target, source, h.later
 	}
 	return done, t.apply(source, applied, t.length())
 }

@@ -1,6 +1,7 @@
 package machinetest_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"paxon/internal/slips"
 	"paxon/machine/machinetest"
 	"paxon/machine/state"
+	"paxon/tob"
 )
 
 // findsInBulk requires that each slip of an image falls, with its rule.
@@ -64,4 +66,50 @@ func TestALongListNeedsFewMachines(t *testing.T) {
 		return slips.New(slips.NewDisk(), "")
 	}, slips.List(100, 100)))
 	require.LessOrEqual(t, machines, 70)
+}
+
+// importing refuses a snapshot between the words "begin" and "end".
+type importing struct{ words }
+
+func (m importing) Snapshot() (state.Image, error) {
+	if m.words["begin"] > m.words["end"] {
+		return nil, errors.New("an import is open")
+	}
+	return m.words.Snapshot()
+}
+
+// memoizing remembers the result for each position, also over a Restore. That is right within one history.
+type memoizing struct {
+	words
+	results map[tob.Position][]byte
+}
+
+func (m memoizing) Apply(c state.Command) []byte {
+	result := m.words.Apply(c)
+	if m.results[c.At] == nil {
+		m.results[c.At] = fmt.Appendf(nil, "%s: %s", c.Bytes, result)
+	}
+	return m.results[c.At]
+}
+
+func TestRelaysPassCorrectMachinesUnlikeOurs(t *testing.T) {
+	commands := append(lines("begin", "a", "end"), slips.List(120, 0)...)
+	for name, empty := range map[string]func() state.Machine{
+		"a refused snapshot": func() state.Machine { return importing{words{}} },
+		"a lasting cache":    func() state.Machine { return memoizing{words{}, map[tob.Position][]byte{}} },
+	} {
+		require.NoError(t, machinetest.CheckMachine(empty, commands), name)
+	}
+}
+
+// Each tenth machine has other results, as by the order of a map.
+func TestARareDifferenceIsNoFaultOfImages(t *testing.T) {
+	machines := 0
+	err := machinetest.CheckMachine(func() state.Machine {
+		if machines++; machines%10 == 0 {
+			return words{"a": 1}
+		}
+		return words{}
+	}, lines("a", "b"))
+	require.ErrorContains(t, err, "Apply must depend only on the state and the command")
 }
