@@ -42,13 +42,18 @@ func (s *subject) diagnose(o outcome, times int) *finding {
 		return o.finding
 	}
 	cause := s.experiment(o.commands, func(r *reference) *finding {
-		for _, try := range []func() *finding{
+		tries := []func() *finding{
 			func() *finding { return r.showAgain(times) },
 			func() *finding { return r.applyAgain(times) },
-			r.applyLater,
 			func() *finding { return r.restoreAgain(o.transfers, times) },
 			r.applyOld,
-		} {
+		}
+		if o.finding.mistake == Differs { // The clock stands still in the replays on disk.
+			tries = append(tries,
+				func() *finding { return r.applyLater(times) },
+				func() *finding { return r.restoreLater(o.transfers) })
+		}
+		for _, try := range tries {
 			if f := try(); f != nil {
 				return f
 			}
@@ -93,23 +98,44 @@ func (r *reference) applyAgain(times int) *finding {
 	return nil
 }
 
-// wait moves the clock far, and changes each of its digits.
+// years is a time that changes each digit of the clock.
+const years = 11*366*24*time.Hour + 45*24*time.Hour + 7*time.Hour + 61*time.Second + 1_001_001
+
+// mostWaits keeps the clock of an experiment within its range.
+const mostWaits = 10
+
+// wait lets years pass. No machine may be open meanwhile, because its tickers would fire all the time.
 func (r *reference) wait() {
-	const century, odd = 100 * 365 * 24 * time.Hour, 25*time.Hour + 61*time.Second + 1_001_001
-	days := int(century/odd) / (len(r.commands) + trials)
-	r.subject.sleep(time.Duration(max(days, 1)) * odd)
+	r.machine.close()
+	r.subject.sleep(years)
 }
 
-// applyLater changes the time.
-func (r *reference) applyLater() *finding {
-	r.wait()
-	return blame(r.with(false, func(m *specimen) (f *finding) {
-		for f == nil && m.applied < len(r.commands) {
-			r.wait()
-			f = r.advance(m)
+// applyLater changes the time: by years before the first command, and by hours during the commands.
+func (r *reference) applyLater(times int) (f *finding) {
+	const hours = 9*time.Hour + 61*time.Second + 1_001_001 // The clock of a run goes less far.
+	for i := 0; f == nil && i < min(times, mostWaits); i++ {
+		r.wait()
+		f = r.with(false, func(m *specimen) (f *finding) {
+			for f == nil && m.applied < len(r.commands) {
+				r.subject.sleep(hours / time.Duration(len(r.commands)))
+				f = r.advance(m)
+			}
+			return f
+		})
+	}
+	return blame(f, ReadsClock, "With the same commands at a later time, a second machine")
+}
+
+// restoreLater repeats the last Restores of a run, years after their images.
+func (r *reference) restoreLater(transfers []transfer) *finding {
+	for _, t := range slices.Backward(transfers[max(0, len(transfers)-mostWaits):]) {
+		plain := transfer{image: image{captured: t.captured, written: t.captured}}
+		if f := r.transfer(plain, r.wait); f != nil {
+			return blame(f, ReadsClock, "A machine restores an image from %s at a later time, and",
+				r.after(t.captured))
 		}
-		return f
-	}), ReadsClock, "With the same commands at a later time, a second machine")
+	}
+	return nil
 }
 
 // restoreAgain repeats each Restore of a run within the new version, with one of its circumstances at a time.
@@ -128,7 +154,6 @@ func (r *reference) restoreAgain(transfers []transfer, times int) *finding {
 				"An empty machine restores %s that is written %s, and", of, r.after(late.written)),
 			blame(r.transfer(used, func() {}), KeepsState,
 				"A machine with the state from %s restores %s, and", r.after(t.used), of),
-			blame(r.transfer(plain, r.wait), ReadsClock, "A machine restores %s at a later time, and", of),
 		); f != nil {
 			return f
 		}
@@ -144,6 +169,7 @@ func (r *reference) transfer(t transfer, between func()) *finding {
 		if f != nil {
 			return f
 		}
+		source.close()
 		between()
 		return r.with(false, func(target *specimen) *finding {
 			r.follow(target, t.used)

@@ -2,9 +2,11 @@ package machinetest_test
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -139,4 +141,52 @@ func TestCheckProgramNeedsNoTest(t *testing.T) {
 	require.EqualError(t, machinetest.CheckProgram(p), machinetest.Find(t, p).Error())
 	p.New = nil
 	require.ErrorContains(t, machinetest.CheckProgram(p), "no New")
+}
+
+// ticking is a bank with the goroutine of a database. That ticks each minute, and outlives Close by a second.
+type ticking struct {
+	*slips.Bank
+	stop chan struct{}
+}
+
+// tickingBanks is the program of such machines. A goroutine fails the test and ends after a day of ticks.
+func tickingBanks(t *testing.T, slip slips.Slip) machinetest.Program[ticking] {
+	t.Helper()
+	p := slips.Program(slip)
+	open := func() ticking {
+		m := ticking{p.New(), make(chan struct{})}
+		go func() {
+			for range 24 * 60 {
+				select {
+				case <-m.stop:
+					<-time.After(time.Second)
+					return
+				case <-time.After(time.Minute):
+				}
+			}
+			t.Error("a machine is open for over a day")
+		}()
+		return m
+	}
+	command := func(r *rand.Rand, m ticking) []byte { return p.Command(r, m.Bank) }
+	return machinetest.Program[ticking]{New: open, Command: command, Seeds: 8, Commands: 12}
+}
+
+func (m ticking) Close() error {
+	close(m.stop)
+	return nil
+}
+
+// A real database ticks each second or so. A diagnosis that let years pass beside it never ended.
+func TestNoYearsPassBesideAnOpenMachine(t *testing.T) {
+	machinetest.Simulate(t, tickingBanks(t, ""))
+	for slip, mistake := range map[slips.Slip]machinetest.Mistake{
+		slips.BatchUnread: machinetest.MissesBatch, slips.ImageLacksTable: machinetest.LosesState,
+	} {
+		p := tickingBanks(t, slip)
+		p.Seeds, p.Show = 50, func(m ticking) string { return fmt.Sprint(m.Disk.Balances, m.Disk.Frozen) }
+		f := machinetest.Find(t, p)
+		require.NotNil(t, f)
+		require.Equal(t, mistake, f.Mistake)
+	}
 }

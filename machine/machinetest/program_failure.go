@@ -72,7 +72,9 @@ func (m Mistake) advice() string {
 			"older state, or have lost the lead.",
 		BreaksModel: "Correct Apply, Read or the Model. An earlier command of the run may be the cause.",
 		Fails: "Correct the function that is named above. Apply must answer an invalid command with a " +
-			"result. Restore must read each image, and make the maps that Apply needs.",
+			"result. Restore must read each image, and make the maps that Apply needs. ApplyAll must store " +
+			"Batch.Mark after its last command, also without commands or writes. Open must return no error " +
+			"for an empty database.",
 		Differs: "Look for state that Snapshot changes or a second Restore loses, and for a function of " +
 			"the Program that changes the machine.",
 		ShowsNothing: "Set Program.Show, or draw commands whose results depend on earlier commands.",

@@ -158,6 +158,9 @@ func contrast(came, expected string) string {
 		}
 		came, expected = "…"+came[from:], "…"+expected[from:]
 	}
+	if isOdd(came) || isOdd(expected) { // Only texts of one form can be compared.
+		came, expected = strconv.Quote(came), strconv.Quote(expected)
+	}
 	return fmt.Sprintf("\n    came:     %s\n    expected: %s", brief([]byte(came)), brief([]byte(expected)))
 }
 
@@ -165,12 +168,17 @@ func contrast(came, expected string) string {
 func brief(b []byte) string {
 	const most = 160
 	text := string(b)
-	odd := func(r rune) bool { return !strconv.IsPrint(r) || r == utf8.RuneError }
-	if text == "" || text != strings.TrimSpace(text) || strings.ContainsFunc(text, odd) {
+	if isOdd(text) {
 		text = strconv.Quote(text)
 	}
 	if utf8.RuneCountInString(text) > most {
 		return fmt.Sprintf("%.*s…", most, text)
 	}
 	return text
+}
+
+// isOdd reports whether a text needs quotes.
+func isOdd(text string) bool {
+	odd := func(r rune) bool { return !strconv.IsPrint(r) || r == utf8.RuneError }
+	return text == "" || text != strings.TrimSpace(text) || strings.ContainsFunc(text, odd)
 }

@@ -98,7 +98,6 @@ func (r *run) runCluster() {
 // image in between, and years pass before each start. No machine is open meanwhile, because its tickers would
 // fire all the time.
 func (r *run) replayYearsLater() *finding {
-	const years = 11*366*24*time.Hour + 45*24*time.Hour + 7*time.Hour + 61*time.Second + 1_001_001
 	var i image
 	of, cut := r.reference, int(r.plan.seed/2%uint64(len(r.commands)+1))
 	r.sleep(years)

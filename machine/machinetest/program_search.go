@@ -82,10 +82,13 @@ func (s *subject) bubble(do func()) {
 	defer func() {
 		if v := recover(); v != nil {
 			s.t.Fatalf("machinetest: %v: expected a test outside of synctest.Test, and a machine whose "+
-				"goroutines end in a method Close() error", v)
+				"goroutines end within a minute of its method Close() error", v)
 		}
 	}()
-	synctest.Test(s.t, func(*testing.T) { do() })
+	synctest.Test(s.t, func(*testing.T) {
+		do()
+		time.Sleep(time.Minute) // The goroutines of some databases end only a while after Close.
+	})
 }
 
 // sleep moves the clock of a bubble.
