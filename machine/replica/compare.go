@@ -44,7 +44,8 @@ func (e *DiffersError) Error() string {
 	return fmt.Sprintf("machine: %v and %v have different results for %s %v: expected the same: if a new "+
 		"build has changed a result, start the old build again, and make the change under a higher "+
 		"Config.Version; otherwise remove clocks, randomness and map order from Apply, encode no result "+
-		"by gob, run the same program everywhere, and %s",
+		"by gob, let a Durable machine store its mark in one write with the effects, run the same program "+
+		"everywhere, and %s",
 		e.Process, e.Peers, where, e.At, discardAdvice)
 }
 
