@@ -22,8 +22,8 @@ func (r *release) makeEngine(ctx context.Context) error {
 	files := tree{}
 	for _, program := range []string{"paxon", "chapters"} {
 		built := filepath.Join(r.work, program+".wasm")
-		_, err = command(ctx, r.tree, variables,
-			"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built,
+		_, err = r.toolchains.main.run(ctx, r.tree, variables,
+			"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built,
 			"-gcflags=all=-l", "-gcflags=runtime=", "./teach/wasm/"+program) // The flags of page.Build.
 		if err != nil {
 			return err
@@ -34,16 +34,12 @@ func (r *release) makeEngine(ctx context.Context) error {
 		}
 		files[engineFolder+program+".wasm.gz"] = file{mode: 0o644, text: wasm}
 	}
-	root, err := command(ctx, r.tree, variables, "go", "env", "GOROOT")
-	if err != nil {
-		return err
-	}
-	script, err := os.ReadFile(filepath.Join(strings.TrimSpace(root), "lib", "wasm", "wasm_exec.js"))
+	script, err := os.ReadFile(filepath.Join(r.toolchains.main.root, "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
 		return err
 	}
 	files[engineFolder+"wasm_exec.js"] = file{mode: 0o644, text: string(script)}
-	notices, err := sources{r.tree, r.goVariables}.notices(ctx)
+	notices, err := r.sources().notices(ctx)
 	if err != nil {
 		return err
 	}

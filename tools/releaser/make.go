@@ -24,11 +24,12 @@ type commit struct {
 // release is one that is being made, in a directory that gets its name at the end.
 type release struct {
 	order
-	commit commit
-	work   string // What is needed on the way.
-	files  tree   // Of the release.
-	tree   string // Where they are written.
-	dir    string
+	commit     commit
+	toolchains toolchains
+	work       string // What is needed on the way.
+	files      tree   // Of the release.
+	tree       string // Where they are written.
+	dir        string
 }
 
 // make makes a release, whole or not at all.
@@ -44,6 +45,9 @@ func (o order) make(ctx context.Context, log io.Writer) (err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 	r := &release{order: o, work: work, tree: filepath.Join(work, "tree"), dir: filepath.Join(work, "out")}
 	if r.commit, err = lastCommit(ctx, o.source); err != nil {
+		return err
+	}
+	if r.toolchains, err = findToolchains(ctx, o.source); err != nil {
 		return err
 	}
 	if r.files, err = r.generate(ctx); err != nil {

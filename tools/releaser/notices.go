@@ -40,14 +40,17 @@ type work struct {
 
 // sources is a tree of Paxon, and how Go lists its packages for a platform.
 type sources struct {
-	dir       string
-	variables func(ctx context.Context, system, architecture string) ([]string, error)
+	dir        string
+	toolchains toolchains
+	variables  func(ctx context.Context, system, architecture string) ([]string, error)
 }
+
+func (r *release) sources() sources { return sources{r.tree, r.toolchains, r.goVariables} }
 
 // makeNotices writes the notices of each platform's programs beside them.
 func (r *release) makeNotices(ctx context.Context) error {
 	for _, platform := range r.platforms {
-		text, err := sources{r.tree, r.goVariables}.notices(ctx, platform)
+		text, err := r.sources().notices(ctx, platform)
 		if err != nil {
 			return err
 		}
@@ -66,9 +69,14 @@ func (r *release) notices(system, architecture string) string {
 
 // printNotices prints those of a program that is built in the clone.
 func (o order) printNotices(ctx context.Context, out io.Writer) error {
-	text, err := sources{o.source, func(_ context.Context, system, architecture string) ([]string, error) {
+	all, err := findToolchains(ctx, o.source)
+	if err != nil {
+		return err
+	}
+	variables := func(_ context.Context, system, architecture string) ([]string, error) {
 		return []string{"GOOS=" + system, "GOARCH=" + architecture, "CGO_ENABLED=0"}, nil
-	}}.notices(ctx, o.platforms...)
+	}
+	text, err := sources{o.source, all, variables}.notices(ctx, o.platforms...)
 	if err == nil {
 		_, err = io.WriteString(out, text)
 	}
@@ -115,16 +123,8 @@ func (s sources) collect(ctx context.Context, works map[string]*work, platform, 
 	if err != nil {
 		return err
 	}
-	toolchain, err := command(ctx, s.dir, variables, "go", "env", "GOVERSION")
-	if err != nil {
-		return err
-	}
-	goCommand, own, err := goFor(ctx, filepath.Base(folder))
-	if err != nil {
-		return err
-	}
-	list, err := command(ctx, s.dir, append(variables, own...),
-		goCommand, "list", "-buildvcs=false", "-deps", "-json=ImportPath,Dir,Root,Module", folder)
+	list, err := s.toolchains.of(filepath.Base(folder)).run(ctx, s.dir, variables,
+		"list", "-buildvcs=false", "-deps", "-json=ImportPath,Dir,Root,Module", folder)
 	if err != nil {
 		return err
 	}
@@ -139,7 +139,7 @@ func (s sources) collect(ctx context.Context, works map[string]*work, platform, 
 		if err := packages.Decode(&p); err != nil {
 			return err
 		}
-		name, w := "", &work{"Go, " + strings.TrimSpace(toolchain), p.Root, map[string]bool{}}
+		name, w := "", &work{"Go, " + s.toolchains.main.version, p.Root, map[string]bool{}}
 		if m := p.Module; m != nil && m.Main {
 			continue
 		} else if m != nil {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"go/version"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -10,28 +9,8 @@ import (
 	"strings"
 )
 
-const (
-	// migration is the program that reads Pebble's database, which no Go from tooNew on can compile.
-	migration = "paxon-reindex"
-	tooNew    = "go1.28"
-	// earlierGo builds it if the installed Go cannot.
-	earlierGo = "go1.27.3"
-)
-
 // programs are the folders of cmd that a release ships.
 func programs() []string { return []string{"paxon", migration} }
-
-// goFor returns the go command that builds a program, and the variables that it needs.
-func goFor(ctx context.Context, program string) (name string, variables []string, err error) {
-	installed, err := command(ctx, os.TempDir(), nil, "go", "env", "GOVERSION")
-	language := version.Lang(strings.TrimSpace(installed))
-	if err != nil || program != migration || version.Compare(language, tooNew) < 0 {
-		return "go", nil, err
-	}
-	root, err := command(ctx, os.TempDir(), []string{"GOTOOLCHAIN=" + earlierGo}, "go", "env", "GOROOT")
-	root = strings.TrimSpace(root)
-	return filepath.Join(root, "bin", "go"), []string{"GOTOOLCHAIN=local", "GOROOT=" + root}, err
-}
 
 // makePrograms builds the programs for each platform, from the module as others get it. Go with the same
 // version builds the same bytes anywhere:
@@ -54,12 +33,8 @@ func (r *release) makeProgram(ctx context.Context, program, platform string) err
 	if err != nil {
 		return err
 	}
-	goCommand, own, err := goFor(ctx, program)
-	if err != nil {
-		return err
-	}
-	_, err = command(ctx, r.work, append(variables, own...),
-		goCommand, "install", "-trimpath", "-ldflags=-s -w", r.module+"/cmd/"+program+"@"+r.version)
+	_, err = r.toolchains.of(program).run(ctx, r.work, variables,
+		"install", "-trimpath", "-ldflags=-s -w", r.module+"/cmd/"+program+"@"+r.version)
 	if err != nil {
 		return err
 	}
@@ -91,10 +66,10 @@ func (r *release) program(name, system, architecture string) string {
 // dependencies has all modules that the clone needs in Go's cache, where go.sum vouches for them, and gives
 // a directory with them for GOPROXY.
 func (r *release) dependencies(ctx context.Context) (string, error) {
-	if _, err := command(ctx, r.source, nil, "go", "mod", "download"); err != nil {
+	if _, err := r.toolchains.main.run(ctx, r.source, nil, "mod", "download"); err != nil {
 		return "", err
 	}
-	cache, err := command(ctx, r.source, nil, "go", "env", "GOMODCACHE")
+	cache, err := r.toolchains.main.run(ctx, r.source, nil, "env", "GOMODCACHE")
 	return filepath.Join(strings.TrimSpace(cache), "cache", "download"), err
 }
 
