@@ -5,8 +5,7 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "17 5 * * 1" # Weekly, so that a new Go fails here even if nobody pushes.
+  workflow_call:
   workflow_dispatch:
 
 permissions:
