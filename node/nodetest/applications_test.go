@@ -145,18 +145,7 @@ func TestApplicationsThatAreWrongAreFound(t *testing.T) {
 				return r.finish(runner)
 			},
 		},
-		"applies the newest first": {
-			finish: (*race).finish, wrong: true,
-			open: func(n *node.Node) *race {
-				r := &race{node: n}
-				go r.follow(func(some []node.Delivery) {
-					for _, d := range slices.Backward(some) {
-						r.apply(d)
-					}
-				})
-				return r
-			},
-		},
+		"replays the newest first": {open: replayingBackward(), finish: (*race).finish, wrong: true},
 		"counts in a file what it reads again": {
 			finish: (*race).finish, wrong: true,
 			open: func(n *node.Node) *race {
@@ -186,4 +175,30 @@ func inOrder(n *node.Node) *race {
 	r := &race{node: n}
 	go r.follow(r.applyAll)
 	return r
+}
+
+// replayingBackward opens applications that apply their history backward after a restart. They wait for
+// its three runners, because chance decides how many deliveries come at once.
+func replayingBackward() func(n *node.Node) *race {
+	started := map[process.ID]bool{}
+	return func(n *node.Node) *race {
+		if !started[n.ID()] {
+			started[n.ID()] = true
+			return inOrder(n)
+		}
+		r := &race{node: n}
+		var history []node.Delivery
+		go r.follow(func(some []node.Delivery) {
+			for _, d := range some {
+				d.Payload = slices.Clone(d.Payload)
+				if history = append(history, d); len(history) > 3 {
+					r.apply(d)
+				} else if len(history) == 3 {
+					slices.Reverse(history)
+					r.applyAll(history)
+				}
+			}
+		})
+		return r
+	}
 }
