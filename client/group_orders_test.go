@@ -26,6 +26,20 @@ func havingDelivered(t *testing.T, payloads ...string) *nodetest.Cluster {
 	return c
 }
 
+// begunGroup returns a Group that has read a message from its first process. Before that message it has no
+// order, and rightly leaves a slow process for any other that has delivered more.
+func begunGroup(t *testing.T, fronts ...*front) *client.Group {
+	t.Helper()
+	g, _ := groupOf(t, time.Minute, fronts...)
+	g.SetTimes(time.Hour, time.Minute)
+	for _, err := range g.Deliveries(t.Context(), tob.Position{}, true) {
+		require.NoError(t, err)
+		break
+	}
+	g.SetTimes(shortQuiet, time.Minute)
+	return g
+}
+
 // requireOneOrder reads one message, calls then, and expects the error of two orders.
 func requireOneOrder(t *testing.T, g *client.Group, follow bool, then func()) {
 	t.Helper()
@@ -43,7 +57,9 @@ func TestAGroupJoinsNoTwoOrders(t *testing.T) {
 	t.Parallel()
 	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
 	g, _ := groupOf(t, time.Minute, frontOf(t, c, 1), frontOf(t, old, 2))
+	g.SetTimes(time.Hour, time.Minute) // See begunGroup.
 	requireOneOrder(t, g, false, func() {})
+	g.SetTimes(shortQuiet, time.Minute)
 	requireOneOrder(t, g, true, func() { c.Stop() })
 }
 
@@ -64,11 +80,34 @@ func TestAGroupJoinsNoTwoOrdersBehindOneAddress(t *testing.T) {
 	})
 }
 
+// An answer breaks off after one message. The process gives the rest, but no longer its status.
+func TestAGroupRemembersItsOrderAfterAFailedStatus(t *testing.T) {
+	t.Parallel()
+	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
+	var failing atomic.Bool
+	h := api.New(c.Node(1))
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if failing.Load() && r.URL.Path == "/v1/status" {
+			panic(http.ErrAbortHandler)
+		}
+		h.ServeHTTP(w, r)
+	}))
+	t.Cleanup(s.Close)
+	first, err := client.New(s.URL)
+	require.NoError(t, err)
+	g := begunGroup(t, &front{Client: first}, frontOf(t, old, 2))
+	requireOneOrder(t, g, true, func() {
+		failing.Store(true)
+		s.CloseClientConnections()
+		c.Broadcast(1, []byte("new"))
+	})
+}
+
 func TestAGroupFailsOverPastALeftover(t *testing.T) {
 	t.Parallel()
 	old, c := havingDelivered(t, "old", "old", "old"), nodetest.New(t, nodetest.Config{})
 	c.AwaitDelivered(c.Broadcast(1, []byte("a")))
-	g, _ := groupOf(t, time.Minute, frontOf(t, c, 3), frontOf(t, old, 2), frontOf(t, c, 1))
+	g := begunGroup(t, frontOf(t, c, 3), frontOf(t, old, 2), frontOf(t, c, 1))
 	require.Equal(t, "a end", texts(t, g.Deliveries(t.Context(), tob.Position{}, true), func(s string) {
 		require.Equal(t, "a", s)
 		c.Stop(3)

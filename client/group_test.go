@@ -66,6 +66,9 @@ func frontOf(t *testing.T, c *nodetest.Cluster, id process.ID) *front {
 	return f
 }
 
+// shortQuiet lets a Group compare its processes all the time.
+const shortQuiet = 5 * time.Millisecond
+
 func groupOf(t *testing.T, patience time.Duration, fronts ...*front) (g *client.Group, notes chan error) {
 	t.Helper()
 	var all []*client.Client
@@ -75,7 +78,7 @@ func groupOf(t *testing.T, patience time.Duration, fronts ...*front) (g *client.
 	notes = make(chan error, 1000)
 	g, err := client.NewGroup(all, func(err error) { notes <- err })
 	require.NoError(t, err)
-	g.SetTimes(5*time.Millisecond, patience)
+	g.SetTimes(shortQuiet, patience)
 	return g, notes
 }
 
