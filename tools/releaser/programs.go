@@ -64,12 +64,13 @@ func (r *release) program(name, system, architecture string) string {
 }
 
 // dependencies has all modules that the clone needs in Go's cache, where go.sum vouches for them, and gives
-// a directory with them for GOPROXY.
+// a directory with them for GOPROXY. It calls the go command of the PATH, which may be a script that sets the
+// cache or the proxy.
 func (r *release) dependencies(ctx context.Context) (string, error) {
-	if _, err := r.toolchains.main.run(ctx, r.source, nil, "mod", "download"); err != nil {
+	if _, err := command(ctx, r.source, nil, "go", "mod", "download"); err != nil {
 		return "", err
 	}
-	cache, err := r.toolchains.main.run(ctx, r.source, nil, "env", "GOMODCACHE")
+	cache, err := command(ctx, r.source, nil, "go", "env", "GOMODCACHE")
 	return filepath.Join(strings.TrimSpace(cache), "cache", "download"), err
 }
 

@@ -18,17 +18,22 @@ func install(t *testing.T, script string) {
 	t.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH"))
 }
 
-// The installed go command only names the Go that the user has selected. It builds nothing.
+// The installed go command names the Go that the user has selected, and fills the cache. It builds nothing.
 func TestTheSelectedGoBuildsARelease(t *testing.T) {
 	source := clone(t)
 	selected, err := findToolchain(t.Context(), source)
 	require.NoError(t, err)
-	install(t, fmt.Sprintf(`[ "$1" = env ] && [ "$GOENV" != off ] && exec '%s/bin/go' "$@"
+	calls := filepath.Join(t.TempDir(), "calls")
+	install(t, fmt.Sprintf(`echo "$*" >>'%s'
+case $1 in env | mod) [ "$GOENV" != off ] && exec '%s/bin/go' "$@" ;; esac
 echo "the installed Go has got: $*" >&2
-exit 1`, selected.root))
+exit 1`, calls, selected.root))
 	status, problems := runWith(t, "--source", source, "--platforms", runtime.GOOS+"/"+runtime.GOARCH,
 		"small.example/paxon", "v0.1.0", filepath.Join(t.TempDir(), "out"))
 	require.Zero(t, status, problems)
+	called, err := os.ReadFile(calls)
+	require.NoError(t, err)
+	require.Contains(t, string(called), "mod download\nenv GOMODCACHE\n")
 }
 
 func TestOnlyALaterGoLeavesTheMigrationToAnother(t *testing.T) {
