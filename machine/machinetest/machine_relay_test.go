@@ -3,6 +3,7 @@ package machinetest_test
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"testing"
 
@@ -100,6 +101,23 @@ func TestRelaysPassCorrectMachinesUnlikeOurs(t *testing.T) {
 	} {
 		require.NoError(t, machinetest.CheckMachine(empty, commands), name)
 	}
+}
+
+// unwritable has an encoding that fails between the words "begin" and "end".
+type unwritable struct{ words }
+
+func (m unwritable) Snapshot() (state.Image, error) {
+	if m.words["begin"] > m.words["end"] {
+		return func(io.Writer) error { return errors.New("unsupported value: +Inf") }, nil
+	}
+	return m.words.Snapshot()
+}
+
+func TestAShortStateThatNoImageWritesIsNamed(t *testing.T) {
+	commands := append(lines("begin", "end"), slips.List(120, 0)...)
+	err := machinetest.CheckMachine(func() state.Machine { return unwritable{words{}} }, commands)
+	require.ErrorContains(t, err, "an Image must write each state")
+	require.ErrorContains(t, err, "after 1 commands, its Image fails: unsupported value: +Inf")
 }
 
 // Each tenth machine has other results, as by the order of a map.

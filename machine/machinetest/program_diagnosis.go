@@ -110,14 +110,18 @@ func (r *reference) wait() {
 	r.subject.sleep(years)
 }
 
-// applyLater changes the time: by years before the first command, and by hours during the commands.
+// applyLater changes the time: by years before the first command, and by hours during the commands. These
+// hours exceed those of a run. They pass once in small steps, and once in a single pause.
 func (r *reference) applyLater(times int) (f *finding) {
-	const hours = 9*time.Hour + 61*time.Second + 1_001_001 // The clock of a run goes less far.
+	hours := r.subject.duration()*fastestPace + time.Hour + 61*time.Second + 1_001_001
 	for i := 0; f == nil && i < min(times, mostWaits); i++ {
 		r.wait()
 		f = r.with(false, func(m *specimen) (f *finding) {
 			for f == nil && m.applied < len(r.commands) {
 				r.subject.sleep(hours / time.Duration(len(r.commands)))
+				if m.applied == len(r.commands)/2 {
+					r.subject.sleep(hours)
+				}
 				f = r.advance(m)
 			}
 			return f
@@ -130,7 +134,7 @@ func (r *reference) applyLater(times int) (f *finding) {
 func (r *reference) restoreLater(transfers []transfer) *finding {
 	for _, t := range slices.Backward(transfers[max(0, len(transfers)-mostWaits):]) {
 		plain := transfer{image: image{captured: t.captured, written: t.captured}}
-		if f := r.transfer(plain, r.wait); f != nil {
+		if f := r.transfer(plain, true); f != nil {
 			return blame(f, ReadsClock, "A machine restores an image from %s at a later time, and",
 				r.after(t.captured))
 		}
@@ -145,14 +149,14 @@ func (r *reference) restoreAgain(transfers []transfer, times int) *finding {
 		late, used, of := plain, plain, "an image from "+r.after(t.captured)
 		late.written, used.used = max(t.written, t.captured), t.used
 		for range max(1, times/len(transfers)) {
-			if f := r.transfer(plain, func() {}); f != nil {
+			if f := r.transfer(plain, false); f != nil {
 				return blame(f, LosesState, "An empty machine restores %s, and", of)
 			}
 		}
 		if f := cmp.Or(
-			blame(r.transfer(late, func() {}), SharesState,
+			blame(r.transfer(late, false), SharesState,
 				"An empty machine restores %s that is written %s, and", of, r.after(late.written)),
-			blame(r.transfer(used, func() {}), KeepsState,
+			blame(r.transfer(used, false), KeepsState,
 				"A machine with the state from %s restores %s, and", r.after(t.used), of),
 		); f != nil {
 			return f
@@ -161,20 +165,23 @@ func (r *reference) restoreAgain(transfers []transfer, times int) *finding {
 	return nil
 }
 
-// transfer repeats a Restore within the new version, and applies the remaining commands.
-func (r *reference) transfer(t transfer, between func()) *finding {
+// transfer repeats a Restore within the new version, and applies the remaining commands. With later, years
+// pass before the Restore.
+func (r *reference) transfer(t transfer, later bool) *finding {
 	return r.with(false, func(source *specimen) *finding {
 		r.follow(source, t.captured)
 		i, f := r.imageOf(source, t.written)
 		if f != nil {
 			return f
 		}
-		source.close()
-		between()
+		if later {
+			source.close()
+			r.wait()
+		}
 		return r.with(false, func(target *specimen) *finding {
 			r.follow(target, t.used)
 			f, fields := r.restore(target, i), ""
-			if t.written == t.captured {
+			if t.written == t.captured && !later { // Close may change the fields of the source.
 				fields = strings.Join(differingFields(target.Machine, source.Machine), ", ")
 			}
 			if f == nil {

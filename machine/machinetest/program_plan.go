@@ -54,12 +54,20 @@ const (
 // founders is the size of a cluster at its beginning.
 const founders = 3
 
+// fastestPace is the highest pace of a plan.
+const fastestPace = 100_000
+
+// duration is that of each plan.
+func (s *subject) duration() time.Duration {
+	return max(300*time.Millisecond, time.Duration(s.Commands)*6*time.Millisecond)
+}
+
 // plan draws the plan of a seed.
 func (s *subject) plan(seed uint64) plan {
 	random := rand.New(rand.NewPCG(seed, 13))
 	p := plan{
-		seed: seed, duration: max(300*time.Millisecond, time.Duration(s.Commands)*6*time.Millisecond),
-		pace: []int{1, 100, 10_000, 100_000}[random.IntN(4)], upgrades: random.IntN(2) == 0,
+		seed: seed, duration: s.duration(),
+		pace: []int{1, 100, 10_000, fastestPace}[random.IntN(4)], upgrades: random.IntN(2) == 0,
 	}
 	add := func(a act, times int) { p.add(random, a, times) }
 	for range s.Commands - random.IntN(s.Commands*3/4+1) {
