@@ -80,22 +80,41 @@ func TestAGroupJoinsNoTwoOrdersBehindOneAddress(t *testing.T) {
 	})
 }
 
+// failingStatus is the API of p1. It asks fails at each request for the status.
+func failingStatus(t *testing.T, c *nodetest.Cluster, fails func() bool) (*front, *httptest.Server) {
+	t.Helper()
+	h := api.New(c.Node(1))
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/status" && fails() {
+			w.WriteHeader(http.StatusServiceUnavailable)
+			return
+		}
+		h.ServeHTTP(w, r)
+	}))
+	t.Cleanup(s.Close)
+	own, err := client.New(s.URL)
+	require.NoError(t, err)
+	return &front{Client: own}, s
+}
+
+// Without follow, a Group reads from a process that has given its status only once.
+func TestAGroupKnowsItsOrderByTheFirstStatus(t *testing.T) {
+	t.Parallel()
+	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
+	var asked atomic.Bool
+	first, _ := failingStatus(t, c, func() bool { return asked.Swap(true) })
+	g, _ := groupOf(t, time.Minute, first, frontOf(t, old, 2))
+	g.SetTimes(time.Hour, time.Minute) // See begunGroup.
+	requireOneOrder(t, g, false, func() {})
+}
+
 // An answer breaks off after one message. The process gives the rest, but no longer its status.
 func TestAGroupRemembersItsOrderAfterAFailedStatus(t *testing.T) {
 	t.Parallel()
 	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
 	var failing atomic.Bool
-	h := api.New(c.Node(1))
-	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if failing.Load() && r.URL.Path == "/v1/status" {
-			panic(http.ErrAbortHandler)
-		}
-		h.ServeHTTP(w, r)
-	}))
-	t.Cleanup(s.Close)
-	first, err := client.New(s.URL)
-	require.NoError(t, err)
-	g := begunGroup(t, &front{Client: first}, frontOf(t, old, 2))
+	first, s := failingStatus(t, c, failing.Load)
+	g := begunGroup(t, first, frontOf(t, old, 2))
 	requireOneOrder(t, g, true, func() {
 		failing.Store(true)
 		s.CloseClientConnections()
