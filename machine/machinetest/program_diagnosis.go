@@ -111,7 +111,8 @@ func (r *reference) wait() {
 }
 
 // applyLater changes the time: by years before the first command, and by hours during the commands. These
-// hours exceed those of a run. They pass once in small steps, and once in a single pause.
+// hours exceed those of a run. They pass once in small steps, and once in a single pause, which
+// each repetition puts before another command.
 func (r *reference) applyLater(times int) (f *finding) {
 	hours := r.subject.duration()*fastestPace + time.Hour + 61*time.Second + 1_001_001
 	for i := 0; f == nil && i < min(times, mostWaits); i++ {
@@ -119,7 +120,7 @@ func (r *reference) applyLater(times int) (f *finding) {
 		f = r.with(false, func(m *specimen) (f *finding) {
 			for f == nil && m.applied < len(r.commands) {
 				r.subject.sleep(hours / time.Duration(len(r.commands)))
-				if m.applied == len(r.commands)/2 {
+				if m.applied == (len(r.commands)/2+i)%len(r.commands) {
 					r.subject.sleep(hours)
 				}
 				f = r.advance(m)
@@ -181,7 +182,7 @@ func (r *reference) transfer(t transfer, later bool) *finding {
 		return r.with(false, func(target *specimen) *finding {
 			r.follow(target, t.used)
 			f, fields := r.restore(target, i), ""
-			if t.written == t.captured && !later { // Close may change the fields of the source.
+			if t.written == t.captured && !source.closed { // Close may change the fields.
 				fields = strings.Join(differingFields(target.Machine, source.Machine), ", ")
 			}
 			if f == nil {

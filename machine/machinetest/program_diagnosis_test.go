@@ -1,6 +1,9 @@
 package machinetest_test
 
 import (
+	"fmt"
+	"io"
+	"maps"
 	"math/rand/v2"
 	"testing"
 	"time"
@@ -54,6 +57,44 @@ func TestTheDiagnosisWaitsAsLongAsARun(t *testing.T) {
 	require.Equal(t, machinetest.ReadsClock, f.Mistake, "a long run")
 }
 
+// expiring refuses a commit that comes over an hour after its begin, by the local clock.
+type expiring struct {
+	words
+	began time.Time
+}
+
+func (m *expiring) isOpen() bool { return m.words["begin"] > m.words["commit"] }
+
+func (m *expiring) Apply(c machine.Command) []byte {
+	expired := m.isOpen() && string(c.Bytes) == "commit" && time.Since(m.began) > time.Hour
+	if m.began = time.Now(); expired {
+		return append(m.words.Apply(c), " has expired"...)
+	}
+	return m.words.Apply(c)
+}
+
+func (m *expiring) Restore(r io.Reader) error {
+	m.began = time.Now()
+	return m.words.Restore(r)
+}
+
+func TestTheDiagnosisPausesWithinAShortState(t *testing.T) {
+	p := machinetest.Program[*expiring]{
+		New: func() *expiring { return &expiring{words: words{}} }, Seeds: 300,
+		Command: func(r *rand.Rand, m *expiring) []byte {
+			if m.isOpen() {
+				return []byte("commit")
+			}
+			return []byte([]string{"begin", "get", "get"}[r.IntN(3)])
+		},
+	}
+	for ; p.FirstSeed < 5000; p.FirstSeed += 1000 {
+		f := machinetest.Find(t, p)
+		require.NotNil(t, f)
+		require.Equal(t, machinetest.ReadsClock, f.Mistake, "seed %d", f.Seed)
+	}
+}
+
 // summing leaves its total out of the image.
 type summing struct {
 	words
@@ -74,4 +115,31 @@ func (m *summing) Close() error {
 func TestNoFieldIsBlamedForWhatCloseDoes(t *testing.T) {
 	f := diagnosed(t, 0, func() *summing { return &summing{words: words{}} })
 	require.ErrorContains(t, f, "These fields are wrong after Restore: total.")
+}
+
+// dating notes at each Restore whether its image is older than a minute, by the local clock.
+type dating struct {
+	words
+	stale bool
+}
+
+func (m *dating) Apply(c machine.Command) []byte { return fmt.Append(m.words.Apply(c), m.stale) }
+
+func (m *dating) Snapshot() (machine.Image, error) {
+	dated := maps.Clone(m.words)
+	dated["second"] = int(time.Now().Unix())
+	return dated.Snapshot()
+}
+
+func (m *dating) Restore(r io.Reader) error {
+	err := m.words.Restore(r)
+	m.stale = time.Since(time.Unix(int64(m.words["second"]), 0)) > time.Minute
+	delete(m.words, "second")
+	return err
+}
+
+func TestAFieldIsBlamedAfterALateRestore(t *testing.T) {
+	f := diagnosed(t, 0, func() *dating { return &dating{words: words{}} })
+	require.Equal(t, machinetest.ReadsClock, f.Mistake)
+	require.ErrorContains(t, f, "These fields are wrong after Restore: stale.")
 }
