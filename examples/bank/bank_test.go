@@ -77,7 +77,7 @@ func manyAccounts(accounts, nameBytes int) [][]byte {
 	return commands
 }
 
-func TestSimulate(t *testing.T) { machinetest.Simulate(t, program(t, 15)) }
+func TestInTheSimulator(t *testing.T) { machinetest.Simulate(t, program(t, 15)) }
 
 func program(t *testing.T, seeds int) machinetest.Program[*bank] {
 	t.Helper()
