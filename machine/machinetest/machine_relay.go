@@ -136,7 +136,8 @@ func (r *relay) run(t *trial, hops []hop) (done []hop, err error) {
 		if errors.Is(err, errRefused) {
 			continue // A machine may refuse a snapshot in some states.
 		}
-		if done = append(done, h); err != nil {
+		done = append(done, h)
+		if err != nil {
 			return done, err
 		}
 		source, target, used = target, source, h.later

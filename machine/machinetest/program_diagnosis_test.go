@@ -67,7 +67,8 @@ func (m *expiring) isOpen() bool { return m.words["begin"] > m.words["commit"] }
 
 func (m *expiring) Apply(c machine.Command) []byte {
 	expired := m.isOpen() && string(c.Bytes) == "commit" && time.Since(m.began) > time.Hour
-	if m.began = time.Now(); expired {
+	m.began = time.Now()
+	if expired {
 		return append(m.words.Apply(c), " has expired"...)
 	}
 	return m.words.Apply(c)

@@ -46,7 +46,8 @@ func DriveBatch(d Durable, commands ...Command) (results [][]byte, mark []byte) 
 		c := commands[len(a.outcomes)]
 		a.last, b.time, b.version, b.term = c.At, c.Time, c.Version, c.Term
 	}
-	if d.ApplyAll(b); !b.marked {
+	d.ApplyAll(b)
+	if !b.marked {
 		panic("ApplyAll did not call Batch.Mark: store the mark in one write with the effects")
 	}
 	for _, o := range a.outcomes {

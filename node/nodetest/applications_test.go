@@ -191,7 +191,8 @@ func replayingBackward() func(n *node.Node) *race {
 		go r.follow(func(some []node.Delivery) {
 			for _, d := range some {
 				d.Payload = slices.Clone(d.Payload)
-				if history = append(history, d); len(history) > 3 {
+				history = append(history, d)
+				if len(history) > 3 {
 					r.apply(d)
 				} else if len(history) == 3 {
 					slices.Reverse(history)
