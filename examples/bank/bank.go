@@ -3,72 +3,34 @@ package main
 import (
 	"bytes"
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
-	"time"
 
 	"go.etcd.io/bbolt"
-	bolterrors "go.etcd.io/bbolt/errors"
 
 	"paxon/machine"
-)
-
-// The buckets of the database, and the keys in the second one.
-const (
-	accountsBucket = "accounts" // An account for each name.
-	metaBucket     = "meta"
-
-	markKey   = "mark"
-	totalsKey = "totals"
 )
 
 // bank is the machine. All of its state is in the database. A cache would be a second copy, which both Open
 // and Restore must fill.
 type bank struct {
-	db   *bbolt.DB
-	file string // The database forgets its path at Close.
+	*database
+	file string // Bbolt forgets its path at Close.
 }
 
 var _ machine.Durable = (*bank)(nil)
 
 // newBank opens or creates the database in a file, whose folder must exist.
-//
-// Each commit waits for the disk. Do not set bbolt's NoSync, although ApplyAll needs no fsync. A crash may
-// undo only the latest writes of a machine, and with NoSync a power failure can corrupt the whole file.
 func newBank(file string) (*bank, error) {
-	// Without a time-out, bbolt waits for the lock of the file for ever.
-	db, err := bbolt.Open(file, 0o600, &bbolt.Options{Timeout: time.Second})
-	if errors.Is(err, bolterrors.ErrTimeout) {
-		return nil, fmt.Errorf("the database %s is locked: stop the other process that uses it", file)
-	}
+	d, err := openDatabase(file)
 	if err != nil {
-		return nil, fmt.Errorf("the database %s: %w", file, err)
+		return nil, err
 	}
-	if err := errors.Join(db.Update(createBuckets), syncFolder(filepath.Dir(file))); err != nil {
-		return nil, errors.Join(fmt.Errorf("the database %s: %w", file, err), db.Close())
-	}
-	return &bank{db: db, file: file}, nil
+	return &bank{database: d, file: file}, nil
 }
 
-func createBuckets(tx *bbolt.Tx) error {
-	_, noAccounts := tx.CreateBucketIfNotExists([]byte(accountsBucket))
-	_, noMeta := tx.CreateBucketIfNotExists([]byte(metaBucket))
-	return errors.Join(noAccounts, noMeta)
-}
-
-// syncFolder makes the name of a new file durable, which bbolt does not.
-func syncFolder(name string) error {
-	folder, err := os.Open(name)
-	if err != nil {
-		return err
-	}
-	return errors.Join(folder.Sync(), folder.Close())
-}
-
-// Open implements machine.Durable.
+// Open implements machine.Durable. An earlier replica on this bank may have left the transaction open, and
+// the committed mark is then too old.
 func (b *bank) Open() (mark []byte, err error) {
-	err = b.db.View(func(tx *bbolt.Tx) error {
+	err = b.view(func(tx *bbolt.Tx) error {
 		// The bytes that bbolt returns are invalid after their transaction.
 		mark = bytes.Clone(ledgerOf(tx).meta.Get([]byte(markKey)))
 		return nil
@@ -76,22 +38,24 @@ func (b *bank) Open() (mark []byte, err error) {
 	return mark, err
 }
 
-// ApplyAll implements machine.Durable. It has one transaction, for two reasons. Each command reads the writes
+// ApplyAll implements machine.Durable. A batch is one update, for two reasons. Each command reads the writes
 // of the commands before it. And a crash keeps both the effects and the mark, or neither.
 func (b *bank) ApplyAll(batch *machine.Batch) {
-	err := b.db.Update(func(tx *bbolt.Tx) error {
+	err := b.update(func(tx *bbolt.Tx) (steps int, err error) {
 		l := ledgerOf(tx)
 		for batch.Next() {
 			result, err := execute(l, batch.Command().Bytes)
 			if err != nil {
-				return err
+				return 0, err
 			}
 			batch.Return([]byte(result))
+			steps++
 		}
-		return l.meta.Put([]byte(markKey), batch.Mark())
+		// The mark is a step too, so batches without commands also lead to a commit.
+		return steps + 1, l.meta.Put([]byte(markKey), batch.Mark())
 	})
 	if err != nil {
-		panic(err) // The replica stops, and applies the batch again at its next start.
+		panic(err) // The replica stops, and applies the undone batches again at its next start.
 	}
 }
 
@@ -100,15 +64,18 @@ func (*bank) Apply(machine.Command) []byte {
 	panic("bank: Apply was called: expected ApplyAll, so a wrapper must embed machine.Durable")
 }
 
-// Sync implements machine.Durable. Each commit is durable already.
-func (*bank) Sync() error { return nil }
+// Sync implements machine.Durable. It fails after undone batches, so the replica keeps their history.
+func (b *bank) Sync() error { return b.commit() }
 
-// Close closes the database. Close the replica first.
-func (b *bank) Close() error { return b.db.Close() }
+// Close commits the last batches, and closes the database. Close the replica first.
+func (b *bank) Close() error {
+	err := b.commit()
+	return errors.Join(err, b.db.Close())
+}
 
 // lookUp is for Replica.Read and Replica.View. A command must read through the ledger of its batch instead.
 func (b *bank) lookUp(name string) (a account, err error) {
-	err = b.db.View(func(tx *bbolt.Tx) error {
+	err = b.view(func(tx *bbolt.Tx) error {
 		a = ledgerOf(tx).account(name)
 		return nil
 	})

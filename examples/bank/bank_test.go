@@ -112,7 +112,7 @@ func someCommand(r *rand.Rand, b *bank) []byte {
 // contents returns the whole state but the mark, which differs between replicas.
 func contents(b *bank) (accounts map[string]account, stored totals) {
 	accounts = map[string]account{}
-	must(0, b.db.View(func(tx *bbolt.Tx) error {
+	must(0, b.view(func(tx *bbolt.Tx) error {
 		l := ledgerOf(tx)
 		stored = l.totals()
 		return l.accounts.ForEach(func(name, value []byte) error {

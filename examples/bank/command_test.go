@@ -53,8 +53,8 @@ func TestResults(t *testing.T) {
 
 func TestAccountsAreLimited(t *testing.T) {
 	b, m := driven(t)
-	pretend := func(tx *bbolt.Tx) error { return ledgerOf(tx).addToTotals(maxAccounts-1, 0) }
-	require.NoError(t, b.db.Update(pretend))
+	pretend := func(tx *bbolt.Tx) (int, error) { return 1, ledgerOf(tx).addToTotals(maxAccounts-1, 0) }
+	require.NoError(t, b.update(pretend))
 	require.Equal(t, "0", apply(m, "open ann"))
 	require.Equal(t, tooMany, apply(m, "open bob"))
 }

@@ -26,17 +26,25 @@
 //
 // # To write your own
 //
+// Copy this folder and examples/internal into your module. "A state on disk" in docs/machines.md has the
+// commands. These files have the machine and its tests:
+//
 //	bank.go             Open, ApplyAll and Sync
+//	database.go         the transaction that many batches share
 //	image.go            Snapshot and Restore
 //	command.go          the commands, and their limits
 //	ledger.go           the accounts within one transaction
 //	bank_test.go        CheckMachine and Simulate
+//	database_test.go    what a crash keeps, and what follows a failed write
+//	released_test.go    the files of an earlier build, which you replace with your own
 //	main_long_test.go   real processes, which are killed under writes
 //
 // These rules make the machine Durable:
 //
 //   - ApplyAll stores the effects and the mark in one atomic write.
 //   - A command reads through that write, so it sees the earlier commands of its batch.
+//   - Many batches share one transaction, because each commit waits for the disk.
+//   - Each read goes through that transaction, and fails once a failure has undone it.
 //   - Open returns the last mark that has survived. The replica applies all later commands again.
 //   - Open and Restore each fill all that the machine keeps in memory. This one keeps nothing there.
 //   - Sync makes all earlier writes durable. The replica may then drop their history.

@@ -26,6 +26,9 @@ const restoreStep = 10_000
 // later commands would deadlock. Instead a goroutine copies the accounts to a temporary file at once, and the
 // image reads that file. A write then waits at most for this local copy.
 func (b *bank) Snapshot() (machine.Image, error) {
+	if err := b.commit(); err != nil { // A read transaction sees only what is committed.
+		panic(err) // An error would tell the replica that the state is intact.
+	}
 	file, err := os.CreateTemp(filepath.Dir(b.file), "snapshot-")
 	if err != nil {
 		return nil, err
@@ -65,7 +68,13 @@ func writeAccounts(w io.Writer, l ledger) error {
 }
 
 // Restore implements machine.Machine. It need not be atomic, because the replica repeats it after a crash.
+//
+// It has transactions of its own. A failed update would end the bank, but the replica goes on after a damaged
+// snapshot, and calls Restore with another one.
 func (b *bank) Restore(r io.Reader) error {
+	if err := b.commit(); err != nil {
+		return err
+	}
 	err := b.db.Update(func(tx *bbolt.Tx) error {
 		noAccounts := tx.DeleteBucket([]byte(accountsBucket))
 		noMeta := tx.DeleteBucket([]byte(metaBucket))

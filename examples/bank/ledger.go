@@ -2,9 +2,25 @@ package main
 
 import (
 	"encoding/binary"
+	"errors"
 
 	"go.etcd.io/bbolt"
 )
+
+// The buckets of the database, and the keys in the second one.
+const (
+	accountsBucket = "accounts" // An account for each name.
+	metaBucket     = "meta"
+
+	markKey   = "mark"
+	totalsKey = "totals"
+)
+
+func createBuckets(tx *bbolt.Tx) error {
+	_, noAccounts := tx.CreateBucketIfNotExists([]byte(accountsBucket))
+	_, noMeta := tx.CreateBucketIfNotExists([]byte(metaBucket))
+	return errors.Join(noAccounts, noMeta)
+}
 
 // account is the state under one name. An unknown name has the zero account.
 type account struct {

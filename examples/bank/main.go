@@ -13,18 +13,22 @@ import (
 	"paxon/node"
 )
 
-func main() {
+func main() { os.Exit(run(defaultCommitAt)) }
+
+// run returns the exit status of the process.
+func run(commitAt int) int {
 	b, err := bankOf(os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
-		os.Exit(2)
+		return 2
 	}
+	b.commitAt = commitAt
 	status := service.Main(b, routes) // It opens the replica, and closes it.
 	if err := b.Close(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
-		status = 1
+		return 1
 	}
-	os.Exit(status)
+	return status
 }
 
 // bankOf opens the database of the process that the arguments name. It lies beside the data directory.

@@ -18,7 +18,8 @@ import (
 	"paxon/register"
 )
 
-func TestMain(m *testing.M) { trio.Main(m, main) }
+// The processes commit after about two batches. A kill would otherwise hardly ever hit a commit.
+func TestMain(m *testing.M) { trio.Main(m, func() { os.Exit(run(4)) }) }
 
 const (
 	funds = 1_000_000
@@ -96,6 +97,16 @@ func fetched(p *trio.Process) bool {
 	return trio.Must[machine.Status](p, "GET /status", "").Fetched > 0
 }
 
+// restart kills a process, and starts it again.
+func restart(t *testing.T, victim *trio.Process) {
+	t.Helper()
+	victim.Kill()
+	victim.Start()
+	trio.Must[account](victim, "GET /accounts/shop", "") // It has caught up.
+	require.False(t, fetched(victim), "the process must go on from its own database")
+}
+
+// TestKillUnderWrites finds a mark in a second transaction, and a Sync that does not commit.
 func TestKillUnderWrites(t *testing.T) {
 	all := trio.Start(t)
 	payers := openAccounts(all[0])
@@ -112,14 +123,19 @@ func TestKillUnderWrites(t *testing.T) {
 				require.NoError(t, clients.Wait())
 			}
 		}
-		victim := all[kill%3]
-		victim.Kill()
-		victim.Start()
-		trio.Must[account](victim, "GET /accounts/shop", "") // It has caught up.
-		require.False(t, fetched(victim), "the process must go on from its own database")
+		restart(t, all[kill%3])
 	}
 	close(stop)
 	require.NoError(t, clients.Wait())
+	agree(t, all, payers)
+
+	// A truncation calls Sync. Of two single payments, at most one commits without that.
+	for range 2 {
+		require.NoError(t, payers[0].pay(t.Context(), all))
+		agree(t, all, payers)
+		trio.Must[register.Instance](all[0], "POST /truncate", "")
+		restart(t, all[0])
+	}
 	agree(t, all, payers)
 }
 
