@@ -36,6 +36,22 @@
 // The old holder may only have been slow. So a holder shows its fencing number to the resource that the lock
 // protects. The resource refuses a number below the highest that it has seen.
 //
+// # Status and backups
+//
+// The same address serves the operator, with the metrics at /metrics:
+//
+//	paxon status --to http://127.0.0.1:7411
+//	paxon backup --to http://127.0.0.1:7411 locks.backup   # Without a majority, add --stale.
+//	paxon backup --verify locks.backup                     # It prints the name of the new cluster.
+//
+// A restore founds a new cluster. Stop all processes, and move out/locks away. Set the key cluster in the
+// three files to the new name. This command prepares the directories, and then the processes start as above:
+//
+//	for p in 1 2 3; do out/bin/locks -restore locks.backup examples/locks/node$p.yaml; done
+//
+// The backup lacks later acquisitions, so the new cluster gives out their fencing numbers again. Stop the old
+// holders, and reset the numbers that the resources remember.
+//
 // # Properties
 //
 //	LK1 Once       a request takes effect at most once, and has one answer at all processes

@@ -70,3 +70,17 @@ func TestKilledUnderLoad(t *testing.T) {
 	}
 	require.EqualValues(t, len(changes)+1, last.Lock.Fence, "LK1: each change was answered")
 }
+
+func TestABackupRestoresLocksAndTickets(t *testing.T) {
+	all := trio.Start(t)
+	acquire := "POST /locks/door/acquire?owner=ann&ticket="
+	acquire += trio.Must[answer](all[0], "POST /sessions", "").Ticket
+	granted := trio.Must[answer](all[0], acquire, "")
+	all = trio.Restored(t, all)
+	for _, p := range all {
+		require.Equal(t, lock{Owner: "ann", Fence: 1, Version: 1}, trio.Must[lock](p, "GET /locks/door", ""))
+	}
+	require.Equal(t, granted, trio.Must[answer](all[2], acquire, ""), "LK1")
+	next := trio.Must[answer](all[1], "POST /locks/gate/acquire?owner=ann&ticket="+granted.Ticket, "")
+	require.Greater(t, next.Lock.Fence, granted.Lock.Fence, "LK2")
+}

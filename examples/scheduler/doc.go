@@ -37,6 +37,22 @@
 // After status 503, or without an answer, a client repeats its request at any process. A task keeps its name
 // until it is deleted, so the repetition adds no second one.
 //
+// # Status and backups
+//
+// The metrics are at /metrics. The other routes of the operator serve these commands:
+//
+//	paxon status --to http://127.0.0.1:7441
+//	paxon backup --to http://127.0.0.1:7441 tasks.backup   # Without a majority, add --stale.
+//	paxon backup --verify tasks.backup                     # It prints the name of the new cluster.
+//
+// A restore founds a new cluster. Stop all processes, and move out/scheduler away. Restart the ledger too,
+// because the new cluster may use a fencing number again. The founder needs the new name at each start:
+//
+//	$S -name a -cluster NAME -restore tasks.backup
+//	$S -name a -cluster NAME -listen 127.0.0.1:7441 &
+//
+// The others join as above. Each run that has ended after the backup is repeated.
+//
 // # Why each run is recorded once
 //
 // The job marks a task as running, writes to the ledger, and marks the task as done. It may fail between any

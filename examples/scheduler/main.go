@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"time"
 
+	"paxon/examples/internal/restore"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/link"
@@ -24,6 +25,7 @@ import (
 // options are the flags of a process.
 type options struct {
 	name, listen, join, ledger, dir string
+	cluster, backup                 string
 	version                         uint
 }
 
@@ -35,11 +37,17 @@ func main() {
 	flag.StringVar(&o.ledger, "ledger", "127.0.0.1:7440", "the `address` of the ledger")
 	flag.StringVar(&o.dir, "dir", "", "the `directory` of this process (default out/scheduler/NAME)")
 	flag.UintVar(&o.version, "version", 2, "the `version` of the machine, 1 or 2")
+	flag.StringVar(&o.cluster, "cluster", "scheduler", "the `name` of the cluster that this process founds")
+	restore.Flag(flag.CommandLine, &o.backup)
 	flag.Parse()
 
 	signal.Ignore(syscall.SIGPIPE)
 	var err error
 	switch args := flag.Args(); {
+	case o.backup != "" && (o.join != "" || len(args) > 0):
+		fmt.Fprintln(os.Stderr, "scheduler: -restore with -join or an argument: expected it only at the "+
+			"founder: the others join with empty directories")
+		os.Exit(2)
 	case len(args) == 0:
 		err = o.run()
 	case len(args) == 2 && args[0] == "ledger":
@@ -57,21 +65,33 @@ func main() {
 	}
 }
 
-// run runs a process of the cluster, until SIGINT or SIGTERM.
+// run runs a process of the cluster until SIGINT or SIGTERM, or only restores its directory.
 func (o options) run() error {
 	m, known := map[uint]scheduler{1: schedule{}, 2: recurring{schedule{}}}[o.version]
 	if !known {
 		return fmt.Errorf("-version %d: expected 1 or 2", o.version)
 	}
+	config := machine.Config{Node: o.node(), FirstVersion: 1, Version: uint32(o.version), Clock: time.Now}
+	if o.backup == "" {
+		return o.serve(config, m)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	if err := restore.From(ctx, o.backup, config, m); err != nil {
+		return err
+	}
+	fmt.Println(restore.Report(config.Node.Dir))
+	return nil
+}
+
+func (o options) serve(config machine.Config, m scheduler) error {
 	port, err := net.Listen("tcp", o.listen)
 	if err != nil {
 		return err
 	}
 	links, clients := link.Share(port)
-	log := slog.With("self", o.name)
-	r, err := machine.Open(machine.Config{
-		Node: o.node(links, log), FirstVersion: 1, Version: uint32(o.version), Clock: time.Now,
-	}, m)
+	config.Node.Listener = links
+	r, err := machine.Open(config, m)
 	if err != nil {
 		return errors.Join(err, clients.Close())
 	}
@@ -90,13 +110,13 @@ func (o options) run() error {
 }
 
 // node describes the process. A newcomer learns the rest from the member, and its directory remembers that.
-func (o options) node(links net.Listener, log *slog.Logger) node.Config {
+func (o options) node() node.Config {
 	c := node.Config{
-		Name: o.name, Listener: links, Slog: log,
+		Name: o.name, Slog: slog.With("self", o.name),
 		Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)),
 	}
 	if o.join == "" {
-		c.Cluster, c.Process, c.Peers = "scheduler", 1, map[process.ID]string{1: o.listen}
+		c.Cluster, c.Process, c.Peers = o.cluster, 1, map[process.ID]string{1: o.listen}
 	} else {
 		c.Joining.Via = []string{"http://" + o.join}
 	}

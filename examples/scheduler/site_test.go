@@ -80,7 +80,7 @@ func newSite(t *testing.T) *site {
 }
 
 // start starts the process with the name "0", "1" or "2". The last two join by the address of the first.
-func (s *site) start(p int) {
+func (s *site) start(p int, flags ...string) {
 	executable, err := os.Executable()
 	require.NoError(s.t, err)
 	if s.earlier != "" && s.versions[p] == 1 {
@@ -94,7 +94,7 @@ func (s *site) start(p int) {
 	if p > 0 {
 		command = append(command, "-join", s.addresses[0])
 	}
-	child, err := cluster.Spawn(command, dir+".log")
+	child, err := cluster.Spawn(append(command, flags...), dir+".log")
 	require.NoError(s.t, err)
 	s.children[p] = child
 	s.t.Cleanup(func() {

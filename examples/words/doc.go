@@ -19,4 +19,17 @@
 // This test keeps a process away for 1 GB of history, with the default limits:
 //
 //	go test -tags long ./examples/words -run Away -v -history 1000000000
+//
+// # Status and backups
+//
+// The same address serves the operator, with the metrics at /metrics:
+//
+//	paxon status --to http://127.0.0.1:7311
+//	paxon backup --to http://127.0.0.1:7311 words.backup   # Without a majority, add --stale.
+//	paxon backup --verify words.backup                     # It prints the name of the new cluster.
+//
+// A restore founds a new cluster. Stop all processes, and move out/words away. Set the key cluster in the
+// three files to the new name. This command prepares the directories, and then the processes start as above:
+//
+//	for p in 1 2 3; do out/bin/words -restore words.backup examples/words/node$p.yaml; done
 package main

@@ -83,3 +83,13 @@ func TestBesideALiar(t *testing.T) {
 	require.Positive(t, status(all[0]).Fetched)
 	require.False(t, status(all[1]).ImagesDiffer)
 }
+
+func TestABackupRestoresTheWords(t *testing.T) {
+	all, said := trio.Start(t), words{}
+	said.say(t, "in the snapshot", all[:]...)
+	said.truncate(t, all[:]...)
+	said.say(t, "in the history", all[0])
+	all = trio.Restored(t, all)
+	said.agree(t, all[:]...)
+	said.say(t, "in the history", all[:]...)
+}

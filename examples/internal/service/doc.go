@@ -1,6 +1,10 @@
 // Package service runs a replica behind an HTTP server, for the example programs.
 //
-// A failed request has the error as its text, and one of these statuses:
+// The address of the key api has the program's routes, and those of api.NewReplica for the operator: status,
+// metrics, members and backups. The key apiTokenFile guards only the operator's routes, and the server has no
+// TLS. So keep that address on loopback.
+//
+// A failed request to a route of the program has the error as its text, and one of these statuses:
 //
 //	400  the request is malformed, and had no effect
 //	409  the ticket has expired, or was used for another command; a retry is useless

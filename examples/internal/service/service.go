@@ -11,8 +11,8 @@ import (
 	"syscall"
 	"time"
 
+	"paxon/examples/internal/restore"
 	"paxon/machine"
-	"paxon/node"
 	"paxon/node/api"
 )
 
@@ -25,16 +25,16 @@ var ErrMalformed = errors.New("malformed request")
 // Routes has a function for each pattern of an http.ServeMux. Its answer is sent as JSON.
 type Routes map[string]func(*http.Request) (answer any, err error)
 
-// Main runs the process whose configuration the program's argument names, until SIGINT or SIGTERM.
-// It returns the exit status.
+// Main runs the process whose configuration the program's argument names, until SIGINT or SIGTERM. With
+// -restore, it only prepares the directory of that process. It returns the exit status.
 func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
-	config, err := configure(os.Args[1:])
+	args, err := Parse(os.Args[1:])
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 2
 	}
 	signal.Ignore(syscall.SIGPIPE)
-	if err := run(config, m, routes); err != nil {
+	if err := run(args, m, routes); err != nil {
 		time.AfterFunc(time.Second, func() { os.Exit(1) }) //nolint:revive // The pipe may be full.
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -42,29 +42,32 @@ func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 	return 0
 }
 
-func configure(args []string) (node.Config, error) {
-	if len(args) != 1 {
-		return node.Config{}, fmt.Errorf("%d arguments: expected one file, such as node1.yaml", len(args))
-	}
-	config, err := node.ReadConfig(args[0])
-	if err == nil && config.API == "" {
-		err = &node.ConfigError{File: args[0], Key: "api", Came: "missing", Expected: "host:port"}
-	}
-	return config, err
-}
-
-func run[M machine.Machine](config node.Config, m M, routes func(*machine.Replica[M]) Routes) error {
+func run[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]) Routes) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	listener, err := api.Listen(config.API)
+	config := machine.Config{Node: args.Config}
+	if args.Backup == "" {
+		return serve(ctx, config, m, routes)
+	}
+	if err := restore.From(ctx, args.Backup, config, m); err != nil {
+		return err
+	}
+	fmt.Println(restore.Report(config.Node.Dir))
+	return nil
+}
+
+func serve[M machine.Machine](
+	ctx context.Context, config machine.Config, m M, routes func(*machine.Replica[M]) Routes,
+) error {
+	listener, err := api.Listen(config.Node.API)
 	if err != nil {
 		return err
 	}
-	r, err := machine.Open(machine.Config{Node: config}, m)
+	r, err := machine.Open(config, m)
 	if err != nil {
 		return errors.Join(err, listener.Close())
 	}
-	server := &http.Server{Handler: routes(r).handler(), ReadTimeout: patience}
+	server := &http.Server{Handler: routes(r).handler(api.NewReplica(r)), ReadTimeout: patience}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()
 	select {
@@ -75,13 +78,15 @@ func run[M machine.Machine](config node.Config, m M, routes func(*machine.Replic
 	return errors.Join(err, r.Close(), server.Close())
 }
 
-func (routes Routes) handler() http.Handler {
+// handler serves the routes, and leaves all other requests to the operator's API.
+func (routes Routes) handler(operator http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	for pattern, serve := range routes {
+	mux.Handle("/", operator)
+	for pattern, route := range routes {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, q *http.Request) {
 			ctx, cancel := context.WithTimeout(q.Context(), patience)
 			defer cancel()
-			answer, err := serve(q.WithContext(ctx))
+			answer, err := route(q.WithContext(ctx))
 			if err != nil {
 				http.Error(w, err.Error(), statusOf(err))
 				return
