@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/node/backup"
 	"paxon/register"
 	"paxon/tob"
@@ -32,13 +33,34 @@ type BackupOptions struct {
 var ErrNoQuorum = errors.New("node: the process has not caught up with a quorum in time: check whether " +
 	"enough processes run, or take a stale backup, which may lack acknowledged messages")
 
+// ErrStateBeyondHistory refuses a backup of the history at a process whose state machine cannot be restored
+// from it. That holds for each machine.Replica, and for a machine.Follower that has truncated its history.
+var ErrStateBeyondHistory = wait.Outcome("node: the process has a state machine, which a backup of its " +
+	"history would not restore: expected a backup of that machine: at a running process, serve /v1/backup " +
+	"by api.NewReplica; for a stopped one, call machine.SalvageBackup: see \"Begin on a backup\" in " +
+	"docs/machines.md")
+
+// checkHistoryRestores returns ErrStateBeyondHistory unless a history from the instance first on is all that
+// its process needs. Snapshots says whether the process takes any.
+func checkHistoryRestores(variant string, snapshots bool, first register.Instance) error {
+	if namesReplica(variant) || snapshots && first > 1 {
+		return ErrStateBeyondHistory
+	}
+	return nil
+}
+
 // Backup writes the history that this process keeps. It has every message that was acknowledged before the
 // call, unless that was truncated. The history is not truncated ahead of the backup meanwhile. Restore begins
 // a new cluster on it. A process with a state machine needs the Backup of package machine instead.
 //
-// The error is ErrNoQuorum, that of ctx or w, or one of Cursor.Next.
+// The error is ErrNoQuorum, ErrStateBeyondHistory, that of ctx or w, or one of Cursor.Next.
 func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup.Summary, error) {
 	if err := n.checkLearner(); err != nil {
+		return backup.Summary{}, err
+	}
+	// The refusal must not wait for a quorum. A part completes the history of another process.
+	first, _ := n.Bounds()
+	if err := n.checkHistoryRestores(first); err != nil && o.From == 0 {
 		return backup.Summary{}, err
 	}
 	h := backup.Header{
@@ -48,7 +70,7 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 	if _, next := n.Bounds(); !o.Stale && (o.From == 0 || o.From >= next) {
 		waiting, cancel := context.WithTimeoutCause(ctx, cmp.Or(o.Wait, 10*time.Second), ErrNoQuorum)
 		defer cancel()
-		if err := n.catchUp(waiting); err != nil {
+		if err := n.CatchUp(waiting); err != nil {
 			return backup.Summary{}, err
 		}
 		h.Source = backup.Quorum
@@ -67,7 +89,14 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 	}
 	h.First, h.Next = n.Bounds()
 	h.Decided = h.Next
+	if err := n.checkHistoryRestores(h.First); err != nil { // The process may have truncated meanwhile.
+		return backup.Summary{}, err
+	}
 	return backup.Write(ctx, w, h, func(to *backup.Writer) error { return n.copyHistory(to, h, &needed) })
+}
+
+func (n *Node) checkHistoryRestores(first register.Instance) error {
+	return checkHistoryRestores(n.config.Variant, n.config.Storage.Imaged, first)
 }
 
 // backupPart reads its batches first, so that its header ends before one that cannot be read.
@@ -91,10 +120,11 @@ func (n *Node) backupPart(
 	})
 }
 
-// catchUp waits until this process has delivered all that any process had delivered before the call. It
-// broadcasts a message that every instance skips, because its client claims to be born later. That instance
-// was undecided at the call, and its readers see no message.
-func (n *Node) catchUp(ctx context.Context) error {
+// CatchUp waits until this process has delivered all that any process had delivered before the call. It needs
+// a quorum, and costs one instance, in which readers see no message. The error is one of BroadcastAs.
+func (n *Node) CatchUp(ctx context.Context) error {
+	// Every instance skips a message whose client claims to be born later. The instance that skips this one
+	// was undecided at the call.
 	client, err := n.NewClient(ctx)
 	if err != nil {
 		return err
@@ -114,8 +144,7 @@ func (n *Node) copyHistory(to *backup.Writer, h backup.Header, needed *atomic.Ui
 			return err
 		}
 		if len(batches) == 0 {
-			return fmt.Errorf("node: a state machine has dropped instance %d during the backup: "+
-				"take a backup of that machine instead", l)
+			return fmt.Errorf("%w (it has dropped instance %d during this backup)", ErrStateBeyondHistory, l)
 		}
 		for _, batch := range batches[:min(register.Instance(len(batches)), h.Next-l)] {
 			if err := to.Batch(batch); err != nil {

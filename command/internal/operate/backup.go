@@ -30,10 +30,12 @@ For a store, --to is redis://HOST:PORT, or rediss:// for TLS. Only the engine
 ordered gives all keys as of one moment.
 
 For a state machine, --to is where its program serves api.NewReplica. The program
-restores that backup by machine.Begin.
+restores that backup by machine.Begin. A process refuses a backup of its history
+if that would not restore its machine.
 
 If a majority is lost for good, stop a surviving process and give its directory
-to --dir. That backup lacks whatever the others have decided without it.
+to --dir. That backup lacks whatever the others have decided without it. For a
+state machine, use --stale at a running survivor, or machine.SalvageBackup.
 
 docs/backup.md is the manual.`,
 		Example: `  paxon backup --to http://10.0.0.1:7201 demo.backup
@@ -71,10 +73,10 @@ docs/backup.md is the manual.`,
 	f.StringVar(&b.Dir, "dir", "",
 		"read the `DIRECTORY` of a stopped process instead, and change nothing in it")
 	f.BoolVar(&b.Stale, "stale", false,
-		"take what a process of a broadcast cluster has delivered, without a quorum: "+
+		"take what a process of a broadcast has delivered, or a replica has applied, without a quorum: "+
 			"any number of later messages may be missing")
 	f.DurationVar(&b.Timeout, "timeout", 10*time.Second,
-		"how long a process of a broadcast cluster may take to catch up with a quorum")
+		"how long a process of a broadcast, or a replica, may take to catch up with a quorum")
 	f.BoolVar(&verify, "verify", false, "take no backup: read FILE, check all of it, and describe it")
 	return c
 }
