@@ -3,23 +3,28 @@ package machine
 import (
 	"context"
 	"errors"
+	"io"
 
 	"paxon/machine/replica"
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/register"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // Follower is a machine whose commands are the messages of a plain broadcast. The program broadcasts at Node.
-// A Follower has the images and the truncation of a Replica, and no sessions or reads. Its methods are safe
-// for concurrent use.
+// A Follower has the images, the truncation and the backups of a Replica, and no sessions or reads. Its
+// methods are safe for concurrent use.
 type Follower struct{ host *host }
 
 // Follow is Open for a Follower. It returns once the stored history is applied.
 //
 // The directory may be one of node.Open, and so may the peers. Such a peer cannot fetch an image. Once it has
 // been heard, the history that it lacks is kept. The variant must have no liars.
+//
+// The directory may also be one of Begin. The cluster must then have the name that "paxon backup --verify"
+// prints, or the error is a *node.ConfigError.
 func Follow(c Config, m Machine) (*Follower, error) {
 	if c.Node.Byzantine() {
 		return nil, c.abandon(errors.New("machine: Follow with a variant that has liars: expected Open"))
@@ -67,6 +72,24 @@ func (f *Follower) Await(ctx context.Context, l register.Instance) error {
 			return err
 		}
 	}
+}
+
+// CatchUp waits until the machine has applied every message that was acknowledged before the call. A later
+// Backup has their effects. It needs a quorum. The error is one of node.Node.CatchUp, or of Await.
+func (f *Follower) CatchUp(ctx context.Context) error {
+	if err := f.host.checkReplica(); err != nil {
+		return err
+	}
+	if err := f.Node().CatchUp(ctx); err != nil {
+		return err
+	}
+	_, next := f.Node().Bounds()
+	return f.Await(ctx, next-1)
+}
+
+// Backup is Replica.Backup. Begin and then Follow continue its file as a new cluster.
+func (f *Follower) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
+	return f.host.Backup(ctx, w)
 }
 
 // Status is Replica.Status, without Reads.

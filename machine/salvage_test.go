@@ -156,6 +156,30 @@ func TestADurableSurvivorGivesAllCommandsOfASecondAgo(t *testing.T) {
 	})
 }
 
+// "paxon backup --dir" tries each replica as a store, whose machine is not Durable.
+func TestTheDirectoryOfADurableMachineLeadsToItsBackup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var r *machine.Replica[*forgetful]
+		open := func(n node.Config) (_ *node.Node, err error) {
+			m := &forgetful{counter: newCounter(), synced: new(atomic.Value)}
+			if r, err = machine.Open(machine.Config{Node: n}, m); err != nil {
+				return nil, err
+			}
+			t.Cleanup(func() { _ = r.Close() })
+			return r.Node(), nil
+		}
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Open: open})
+		_, err := r.Do(t.Context(), []byte("a"))
+		require.NoError(t, err)
+		_, err = r.Truncate(t.Context())
+		require.NoError(t, err)
+		c.Stop(1)
+		err = machine.Salvage(t.Context(), survivorOf(t, c), newCounter())
+		require.ErrorContains(t, err, "Begin on a backup")
+		require.NotContains(t, err.Error(), "last backup")
+	})
+}
+
 // forgetful is a Durable machine that keeps only the mark of its last Sync.
 type forgetful struct {
 	*counter

@@ -26,7 +26,7 @@ func (t *TOB) fromFirst(stored Checkpoint) Checkpoint {
 	if _, next := t.History.Bounds(); next > t.First {
 		return stored
 	}
-	first := Checkpoint{Next: t.First}
+	first := Checkpoint{Next: t.First, Horizon: t.FirstHorizon}
 	if t.Disk != nil {
 		t.Disk.Put(checkpointKey, first, func() {})
 	}

@@ -24,7 +24,7 @@ func unstarted(dir string) bool {
 		return err == nil
 	}
 	prepared := has(origin.FileName) || has("join.json")
-	return prepared && !has("identity.json") && !has("log")
+	return prepared && !origin.Started(vfs.Default, dir)
 }
 
 // checkUnstarted is Check for such a directory. Its only data is the snapshot of a restore.
