@@ -1,6 +1,7 @@
 package ordered
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"errors"
@@ -34,16 +35,19 @@ func (e *Engine) Items(ctx context.Context, see func(key string, item kv.Item) e
 // Salvage is Items of a stopped process.
 func Salvage(ctx context.Context, s *node.Survivor, see func(key string, item kv.Item) error) error {
 	m := &strict{}
-	if err := machine.Salvage(ctx, s, m); err != nil {
-		return err
-	}
+	err := machine.Salvage(ctx, s, m)
 	if m.foreign {
-		return fmt.Errorf("%s has commands of another state machine: expected those of the store", s.Dir)
+		return fmt.Errorf("%s is of another state machine than the store, so only its own program can read "+
+			`it: call machine.SalvageBackup there, or start that replica alone and use "paxon backup `+
+			`--stale": see "Begin on a backup" in docs/machines.md`, s.Dir)
+	}
+	if err != nil {
+		return err
 	}
 	return m.Capture()(see)
 }
 
-// strict is a State that notices commands which are not its own.
+// strict is a State that notices commands and snapshots which are not its own.
 type strict struct {
 	items.State
 	foreign bool
@@ -55,6 +59,14 @@ func (s *strict) Apply(c machine.Command) []byte {
 		s.foreign = true
 	}
 	return result
+}
+
+func (s *strict) Restore(r io.Reader) error {
+	snapshot := bufio.NewReader(r)
+	if items.Foreign(snapshot) {
+		s.foreign = true
+	}
+	return s.State.Restore(snapshot)
 }
 
 // Restore prepares the empty directory of a process with an image of some items. All processes must get the

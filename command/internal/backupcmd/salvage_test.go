@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/kv/host"
+	"paxon/machine"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/storage"
@@ -54,6 +55,42 @@ func TestEachCommandShowsHowFarASurvivorHasDecided(t *testing.T) {
 		for _, out := range []string{taken.String(), checked.String()} {
 			require.Regexp(t, "(?m)^decided +up to instance [1-9]", out, engine)
 		}
+	}
+}
+
+// words is a state machine whose snapshots and commands are not those of a store.
+type words struct{ snapshot string }
+
+func (words) Apply(machine.Command) []byte { return nil }
+func (words) Restore(io.Reader) error      { return nil }
+
+func (m words) Snapshot() (machine.Image, error) {
+	return func(w io.Writer) error {
+		_, err := io.WriteString(w, m.snapshot)
+		return err
+	}, nil
+}
+
+func TestTheDirectoryOfAReplicaLeadsToItsOwnBackup(t *testing.T) {
+	t.Parallel()
+	for _, snapshot := range []string{"", "x", "longer than the first bytes of a store"} {
+		config := node.Config{
+			Cluster: "words", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
+			Log: "error",
+		}
+		r, err := machine.Open(machine.Config{Node: config}, words{snapshot})
+		require.NoError(t, err)
+		_, err = r.Do(t.Context(), []byte("a word"))
+		require.NoError(t, err)
+		if snapshot != "" {
+			_, err = r.Truncate(t.Context())
+			require.NoError(t, err)
+		}
+		require.NoError(t, r.Close())
+
+		b, file := &Backup{Dir: config.Dir}, filepath.Join(t.TempDir(), "backup")
+		err = b.Take(t.Context(), file, Streams{Out: io.Discard, Notes: io.Discard})
+		require.ErrorContains(t, err, "Begin on a backup", snapshot)
 	}
 }
 

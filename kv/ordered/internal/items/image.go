@@ -55,6 +55,16 @@ func (s *State) Snapshot() (state.Image, error) {
 	}, nil
 }
 
+// Foreign reports whether a snapshot is one of another state machine. It consumes nothing. The error of a
+// read is left to Restore.
+func Foreign(snapshot *bufio.Reader) bool {
+	magic, err := snapshot.Peek(len(imageMagic))
+	if err != nil {
+		return errors.Is(err, io.EOF)
+	}
+	return string(magic) != imageMagic
+}
+
 // Restore implements machine.Machine.
 func (s *State) Restore(from io.Reader) error {
 	r := imageReader{in: bufio.NewReaderSize(from, 64<<10)}
