@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"time"
@@ -22,12 +23,15 @@ import (
 // The ports of a process are so far above that for its clients.
 const linkPorts, operatorPorts = 100, 200
 
+// plainName matches the names of clusters that need no quotes in a configuration.
+var plainName = regexp.MustCompile(`^[A-Za-z][\w.-]*$`)
+
 // cluster is processes on this machine. Each is this program with a configuration file.
 type cluster struct {
-	dir, variant    string
-	processes, port int
-	known           *catalog.Catalog
-	out             io.Writer
+	dir, name, variant string
+	processes, port    int
+	known              *catalog.Catalog
+	out                io.Writer
 }
 
 // event is news of a process: it is ready, or it has ended.
@@ -42,6 +46,8 @@ func (c cluster) check() error {
 	switch _, err := c.known.ByName(c.variant); {
 	case c.dir == "":
 		return errors.New("no --dir and no --config: expected one of them: see --help")
+	case !plainName.MatchString(c.name):
+		return fmt.Errorf("--cluster %q: expected a letter, and then letters, digits or one of -_.", c.name)
 	case c.processes < 1 || c.processes > node.MaxProcesses:
 		return fmt.Errorf("--processes %d: expected 1 to %d", c.processes, node.MaxProcesses)
 	case c.port < 1 || c.port > highest:
@@ -60,8 +66,9 @@ func (c cluster) address(p, ports int) string { return fmt.Sprintf("127.0.0.1:%d
 
 // configuration returns the file of a process.
 func (c cluster) configuration(p int) string {
-	text := fmt.Appendf(nil, "listen: %s\nnode:\n  cluster: etcd\n  process: %d\n  variant: %q\n  dir: %q\n"+
-		"  api: %s\n  peers:\n", c.address(p, 0), p, c.variant, c.path(p, ""), c.address(p, operatorPorts))
+	text := fmt.Appendf(nil, "listen: %s\nnode:\n  cluster: %s\n  process: %d\n  variant: %q\n  dir: %q\n"+
+		"  api: %s\n  peers:\n",
+		c.address(p, 0), c.name, p, c.variant, c.path(p, ""), c.address(p, operatorPorts))
 	for peer := 1; peer <= c.processes; peer++ {
 		text = fmt.Appendf(text, "    %d: %s\n", peer, c.address(peer, linkPorts))
 	}

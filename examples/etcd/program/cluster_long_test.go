@@ -20,7 +20,9 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"paxon/examples/internal/trio/operator"
 	"paxon/examples/nearest"
+	"paxon/seasons"
 	"paxon/seasons/catalog"
 )
 
@@ -30,7 +32,7 @@ func local(t *testing.T) cluster {
 	t.Setenv(child, "yes")
 	known, err := catalog.New(nearest.Season())
 	require.NoError(t, err)
-	c := cluster{dir: t.TempDir(), variant: "fall+nearest+spring", processes: 3, known: known}
+	c := cluster{dir: t.TempDir(), name: "etcd", variant: "fall+nearest+spring", processes: 3, known: known}
 	for free := 0; free < 3*c.processes; {
 		c.port, free = 4000+rand.N(2000), 0
 		for i := range 3 * c.processes {
@@ -104,6 +106,52 @@ func TestAClusterOutlivesAKillAndARestart(t *testing.T) {
 	r, err := kv(t, c.address(1, 0)).Range(ctx, &pb.RangeRequest{Key: []byte("a")})
 	require.NoError(t, err)
 	require.Equal(t, "kept", string(r.Kvs[0].Value))
+	require.NoError(t, stop())
+}
+
+func TestABackupRestoresKeysAndRevisions(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	old := local(t)
+	await, stop := begin(ctx, t, old)
+	await(readyLine)
+	writer := kv(t, old.address(1, 0))
+	for _, key := range []string{"a", "b", "a"} {
+		_, err := writer.Put(ctx, &pb.PutRequest{Key: []byte(key), Value: []byte("kept")})
+		require.NoError(t, err)
+	}
+	all := &pb.RangeRequest{Key: []byte("a"), RangeEnd: []byte("z")}
+	before, err := writer.Range(ctx, all)
+	require.NoError(t, err)
+	require.Len(t, before.Kvs, 2)
+	file, name := operator.Backup(t, old.address(2, operatorPorts))
+	require.NoError(t, stop())
+
+	c := local(t)
+	program := func(args ...string) error {
+		task, err := parse("etcd", args, []seasons.Season{nearest.Season()}, io.Discard)
+		require.NoError(t, err)
+		return task(ctx)
+	}
+	args := []string{"--restore", file, "--dir", c.dir, "--port", fmt.Sprint(c.port), "--variant", c.variant}
+	require.ErrorContains(t, program(args...), name)
+	args = append(args, "--cluster", name)
+	require.NoError(t, program(args...))
+	require.ErrorContains(t, program(args...), "starts without --restore")
+	require.NoError(t, os.RemoveAll(c.path(3, "")))
+	require.NoError(t, program("--restore", file, "--config", c.path(3, ".yaml")))
+
+	c.name = name
+	await, stop = begin(ctx, t, c)
+	await(readyLine)
+	for p := 1; p <= c.processes; p++ {
+		after, err := kv(t, c.address(p, 0)).Range(ctx, all)
+		require.NoError(t, err)
+		require.Equal(t, fmt.Sprint(before.Kvs), fmt.Sprint(after.Kvs))
+	}
+	put, err := kv(t, c.address(3, 0)).Put(ctx, &pb.PutRequest{Key: []byte("c")})
+	require.NoError(t, err)
+	require.Equal(t, before.Header.Revision+1, put.Header.Revision)
 	require.NoError(t, stop())
 }
 

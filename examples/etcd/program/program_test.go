@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 func TestMistakes(t *testing.T) {
 	dir := t.TempDir()
 	file := func(changes ...string) string {
-		c := cluster{dir: dir, variant: catalog.Default, processes: 1, port: 2379}
+		c := cluster{dir: dir, name: "etcd", variant: catalog.Default, processes: 1, port: 2379}
 		path := filepath.Join(t.TempDir(), "p.yaml")
 		text := strings.NewReplacer(changes...).Replace(c.configuration(1))
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
@@ -40,6 +40,9 @@ func TestMistakes(t *testing.T) {
 		"--dir x --port 65400":             "--port 65400: expected 1 to 65333",
 		"--dir x --variant nearest":        "--variant: ",
 		"--dir x --config y":               "--config with another flag",
+		"--config y --restore z --dir x":   "--config with another flag",
+		"--dir x --restore=":               "expected a file",
+		"--dir x --cluster a:":             `--cluster "a:"`,
 		"--config " + dir + "/none":        "none",
 		file("127.0.0.1:2379", "x"):        `p.yaml:1: listen: "x": expected host:port`,
 		file("process: 1", "process: 2"):   "node: process",
@@ -65,7 +68,7 @@ func TestStatuses(t *testing.T) {
 }
 
 func TestAFileMayBeExtendedButNotContradicted(t *testing.T) {
-	c := cluster{dir: t.TempDir(), variant: "paxos", processes: 3, port: 2379}
+	c := cluster{dir: t.TempDir(), name: "etcd", variant: "paxos", processes: 3, port: 2379}
 	require.NoError(t, c.prepare(2))
 	file := c.path(2, ".yaml")
 	require.NoError(t, os.WriteFile(file, []byte(c.configuration(2)+"quotaBytes: 1GiB\n"), 0o600))
