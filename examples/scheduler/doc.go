@@ -51,7 +51,8 @@
 //	$S -name a -cluster NAME -restore tasks.backup
 //	$S -name a -cluster NAME -listen 127.0.0.1:7441 &
 //
-// The others join as above. Each run that has ended after the backup is repeated.
+// If its first start has failed for lack of that name, delete its directory and restore it again. The others
+// join as above. Each run that has ended after the backup is repeated.
 //
 // # Why each run is recorded once
 //

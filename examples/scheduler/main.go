@@ -80,7 +80,7 @@ func (o options) run() error {
 	if err := restore.From(ctx, o.backup, config, m); err != nil {
 		return err
 	}
-	fmt.Println(restore.Report(config.Node.Dir))
+	fmt.Println(restore.Report(config.Node.Dir, config.Node.Cluster))
 	return nil
 }
 

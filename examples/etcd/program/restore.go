@@ -21,7 +21,7 @@ func restoreProcess(ctx context.Context, backup string, c server.Config, out io.
 	if err := restore.From(ctx, backup, config, store.New(watch.NewHub())); err != nil {
 		return err
 	}
-	say(out, "%s", restore.Report(c.Node.Dir))
+	say(out, "%s", restore.Report(c.Node.Dir, c.Node.Cluster))
 	return nil
 }
 
@@ -49,7 +49,7 @@ func (c cluster) restore(ctx context.Context, backup string) (err error) {
 		}
 		return err
 	}
-	say(c.out, "%s", restore.Report(c.dir))
+	say(c.out, "%s", restore.Report(c.dir, c.name))
 	return nil
 }
 

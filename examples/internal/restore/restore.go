@@ -27,7 +27,10 @@ func Flag(flags *flag.FlagSet, file *string) {
 }
 
 // Report tells the operator what From has done, and what comes next.
-func Report(dir string) string { return "restored " + dir + ": start the program without -restore" }
+func Report(dir, cluster string) string {
+	return fmt.Sprintf("restored %s: start the program without -restore, and with the same cluster name %s",
+		dir, cluster)
+}
 
 // From prepares the empty directory of a process for a cluster that continues the backup in a file. The
 // cluster must have the name that "paxon backup --verify" prints.

@@ -52,7 +52,7 @@ func run[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]
 	if err := restore.From(ctx, args.Backup, config, m); err != nil {
 		return err
 	}
-	fmt.Println(restore.Report(config.Node.Dir))
+	fmt.Println(restore.Report(config.Node.Dir, config.Node.Cluster))
 	return nil
 }
 
