@@ -5,7 +5,8 @@
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
 //	Requests     Open, Do, Submit, Session, Resume; Lead; Read, View, Wait; Truncate, Backup, Begin;
-//	             RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast
+//	             RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast;
+//	             SalvageBackup, for a stopped process
 //	Helpers      MapImage and RestoreMap, for a state that is a map
 //	Indications  the methods of the Machine
 //
