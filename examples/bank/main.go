@@ -10,7 +10,6 @@ import (
 
 	"paxon/examples/internal/service"
 	"paxon/machine"
-	"paxon/node"
 )
 
 func main() { os.Exit(run(defaultCommitAt)) }
@@ -33,14 +32,11 @@ func run(commitAt int) int {
 
 // bankOf opens the database of the process that the arguments name. It lies beside the data directory.
 func bankOf(args []string) (*bank, error) {
-	if len(args) != 1 {
-		return nil, fmt.Errorf("%d arguments: expected one file, such as node1.yaml", len(args))
-	}
-	config, err := node.ReadConfig(args[0])
+	parsed, err := service.Parse(args)
 	if err != nil {
 		return nil, err
 	}
-	dir, err := filepath.Abs(config.Dir)
+	dir, err := filepath.Abs(parsed.Config.Dir)
 	if err != nil {
 		return nil, err
 	}
