@@ -24,6 +24,20 @@
 // Any one process may be down. Process 1 has its database in out/bank/1.db, beside its data directory
 // out/bank/1. To discard its state, stop it, and delete both that file and the folder out/bank/1/machine.
 //
+// # Status and backups
+//
+// The same address serves the operator, with the metrics at /metrics:
+//
+//	paxon status --to http://127.0.0.1:7511
+//	paxon backup --to http://127.0.0.1:7511 bank.backup   # Without a majority, add --stale.
+//	paxon backup --verify bank.backup                     # It prints the name of the new cluster.
+//
+// A restore founds a new cluster. Stop all processes, and move out/bank away, with its databases. Set the
+// key cluster in the three files to the new name. This command prepares the directories, and then the
+// processes start as above:
+//
+//	for p in 1 2 3; do out/bin/bank -restore bank.backup examples/bank/node$p.yaml; done
+//
 // # To write your own
 //
 // Copy this folder and examples/internal into your module. "A state on disk" in docs/machines.md has the
