@@ -47,7 +47,7 @@ func (c cluster) check() error {
 	case c.dir == "":
 		return errors.New("no --dir and no --config: expected one of them: see --help")
 	case !plainName.MatchString(c.name):
-		return fmt.Errorf("--cluster %q: expected a letter, and then letters, digits or one of -_.", c.name)
+		return fmt.Errorf("--cluster %q: expected a letter, and then letters, digits, dots, - or _", c.name)
 	case c.processes < 1 || c.processes > node.MaxProcesses:
 		return fmt.Errorf("--processes %d: expected 1 to %d", c.processes, node.MaxProcesses)
 	case c.port < 1 || c.port > highest:
