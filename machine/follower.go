@@ -42,7 +42,11 @@ func Follow(c Config, m Machine) (*Follower, error) {
 
 // following adds the part of a Follower to a variant.
 func (h *host) following(v seasons.Variant) seasons.Variant {
-	return replica.Retrofit(v, func(_ seasons.Host, p *replica.Part) { h.part, h.table = p, p.TOB().Table() })
+	return replica.Retrofit(v, func(_ seasons.Host, p *replica.Part) {
+		h.part = p
+		h.table = p.TOB().Table()
+		h.lacksTable = p.TOB().Copying()
+	})
 }
 
 // replay applies the history that a Follower has started with. An image of an earlier instance might have

@@ -14,19 +14,6 @@ import (
 	"paxon/register"
 )
 
-// firstHorizon is tob.Parts.FirstHorizon for the backup with an origin. The senders of a Follower keep their
-// client ids, and the new cluster lacks their sequences. So those clients must be expired, or a retry would
-// be applied twice.
-//
-// A Replica has sessions for that, and must get no horizon. Founders of earlier builds have none, and would
-// deliver the messages of a newcomer that the others skip.
-func (h *host) firstHorizon(begun string) register.Instance {
-	if !h.plain {
-		return 0
-	}
-	return origin.Instance(begun)
-}
-
 // foundFollower completes Begin before the first start of a Follower. It does nothing for any other start.
 // Begin cannot take these steps, because it does not know whether Open or Follow comes next.
 func (h *host) foundFollower(begun string) error {
@@ -43,11 +30,16 @@ func (h *host) foundFollower(begun string) error {
 				"and call machine.Begin again, with that name and the same file at all founders",
 		}
 	}
-	return h.storeFirstHorizon(h.firstHorizon(begun))
+	return h.storeFirstHorizon(origin.Instance(begun))
 }
 
-// storeFirstHorizon writes the first snapshot again, with a horizon. A newcomer takes its table of clients
-// from there. A snapshot that is missing or damaged is left to the start, which fetches one.
+// storeFirstHorizon writes the first snapshot again, with the horizon of tob.Parts.Restored. Later snapshots
+// continue that table of clients, and a newcomer may take it.
+//
+// The senders of a Follower keep their client ids, and the new cluster lacks their sequences. So the horizon
+// must expire those clients, or a retry would be applied twice.
+//
+// A snapshot that is missing or damaged is left to the start, which fetches one.
 func (h *host) storeFirstHorizon(horizon register.Instance) error {
 	c := h.config.Node
 	images, err := image.Open(c.Storage.FS, h.folder(), image.Options{Cluster: c.Cluster})

@@ -57,10 +57,8 @@ type Parts struct {
 	Restored bool
 	// First is the first instance of a cluster that begins on a snapshot, or 0. It needs Images. A process
 	// that has not passed that instance begins there, with no clients and with the founders as the members.
+	// With Restored, that instance is its horizon too, and the snapshot there must have the same one.
 	First register.Instance
-	// FirstHorizon is the Checkpoint.Horizon with which such a process begins. Clients that were born below
-	// it are expired. It must be the same at all founders, and in the snapshot at First.
-	FirstHorizon register.Instance
 	// Stable is called once with each message, before its delivery; it may be nil. The message will be
 	// delivered, and all conflicting messages before it are stable here. Without a Preorder, the order is
 	// that of Deliver. After a restart the calls begin anew, behind the instances that History has.

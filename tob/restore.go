@@ -26,7 +26,10 @@ func (t *TOB) fromFirst(stored Checkpoint) Checkpoint {
 	if _, next := t.History.Bounds(); next > t.First {
 		return stored
 	}
-	first := Checkpoint{Next: t.First, Horizon: t.FirstHorizon}
+	first := Checkpoint{Next: t.First}
+	if t.Restored {
+		first.Horizon = t.First
+	}
 	if t.Disk != nil {
 		t.Disk.Put(checkpointKey, first, func() {})
 	}
