@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
 	"paxon/internal/output"
@@ -92,11 +93,19 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 		if err == nil {
 			return summary, nil
 		}
-		if failures = errors.Join(failures, err); begun || ctx.Err() != nil {
+		failures = errors.Join(failures, err)
+		if begun || needsState(err) || ctx.Err() != nil {
 			break
 		}
 	}
 	return backup.Summary{}, failures
+}
+
+// needsState reports whether a process has refused its history, because that would not restore its state
+// machine. The history of another process may lack that state too, and that process need not know it.
+func needsState(err error) bool {
+	refused, ok := errors.AsType[*client.RefusedError](err)
+	return ok && refused.Status == "state machine"
 }
 
 // Verify reads a whole backup, and describes it.
