@@ -78,10 +78,12 @@ func serve[M machine.Machine](
 	return errors.Join(err, r.Close(), server.Close())
 }
 
-// handler serves the routes, and leaves all other requests to the operator's API.
+// handler serves the routes beside those of the operator.
 func (routes Routes) handler(operator http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/", operator)
+	for _, path := range []string{"/v1/", "/metrics", "/healthz", "/readyz"} {
+		mux.Handle(path, operator)
+	}
 	for pattern, route := range routes {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, q *http.Request) {
 			ctx, cancel := context.WithTimeout(q.Context(), patience)
