@@ -86,11 +86,12 @@ func runFollowers(t *testing.T, name string, files backups, test func(*followers
 	})
 }
 
-// fill broadcasts "fill" until p1 has truncated its history.
+// fill broadcasts "fill" until p1 has truncated all of its present history.
 func (c *followers) fill() {
+	_, present := c.Node(1).Bounds()
 	c.Eventually(func() error {
 		c.Broadcast(1, []byte("fill"))
-		if first, _ := c.Node(1).Bounds(); first <= 1 {
+		if first, _ := c.Node(1).Bounds(); first <= present {
 			return fmt.Errorf("the history begins at %d", first)
 		}
 		return nil
@@ -155,7 +156,8 @@ func TestAReplicaBehindTheAPIOfABroadcastRefusesABackup(t *testing.T) {
 	})
 }
 
-// The newcomer p4 takes its table of clients from the first snapshot, and the founders from their checkpoint.
+// The founders take their table of clients from their checkpoint, and the newcomer p4 from a BASE. After its
+// absence, p3 takes it from a snapshot that continues the first one.
 func TestARestoredFollowerExpiresTheOldClients(t *testing.T) {
 	var file []byte
 	var want map[string]int
@@ -175,6 +177,10 @@ func TestARestoredFollowerExpiresTheOldClients(t *testing.T) {
 		require.NoError(c.t, c.bringIn(4))
 		c.Broadcast(4, []byte("new"))
 		want["new"] = 1
+		c.Kill(3)
+		c.fill()
+		c.Start(3)
+		want["fill"] = c.counts(3)["fill"]
 		for _, id := range c.Processes() {
 			for sequence := range uint64(3) {
 				sent.Sequence = sequence + 1
