@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -14,7 +15,6 @@ func (l *load) done(messages []*Message, err error) {
 	l.note(err)
 	if l.phase == measuring {
 		l.counted += int64(len(messages))
-		l.last = now
 	}
 	for i := 0; i < len(messages); {
 		first, from := i, messages[i].from
@@ -40,13 +40,39 @@ func (l *load) done(messages []*Message, err error) {
 	}
 }
 
-// mine reports whether a latency belongs to the measurement. In a closed loop the answer must have come
-// during the measured time. In an open loop the message must have been due then.
+// mine reports whether a latency belongs to the measurement. In a closed loop the message must have been in
+// flight during the measured time. In an open loop it must have been due then.
 func (l *load) mine(from time.Duration) bool {
-	if l.pace == nil {
-		return l.phase == measuring
+	switch {
+	case l.phase == warming:
+		return false
+	case l.phase == measured && from >= l.to:
+		return false
 	}
-	return l.phase != warming && from >= l.from && (l.phase == measuring || from < l.to)
+	return l.pace == nil || from >= l.from
+}
+
+// recordUnanswered counts each message that is still in flight, with its latency until the end of the
+// measured time. Such messages remain only if the client has given up. It is called with the lock held.
+func (l *load) recordUnanswered() error {
+	if l.answered == l.handed.Load() {
+		return nil
+	}
+	idle := map[*Message]bool{}
+	if !l.callers { // A caller always has its message in flight.
+		for _, m := range slices.Concat(l.room, l.free) {
+			idle[m] = true
+		}
+	}
+	for _, m := range l.made {
+		if idle[m] || !l.mine(m.from) {
+			continue
+		}
+		if err := Record(l.latency, l.to-m.from); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // begin begins to measure, with a timeline of slices of a width, unless that is 0.
@@ -99,13 +125,15 @@ type loadResult struct {
 	Gap      Gap           `json:"gap"`
 }
 
-// result is what was measured, once run has returned.
+// result is what was measured, once run has returned or the client has given up.
 func (l *load) result() (loadResult, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	r := loadResult{At: l.id, Given: l.given, Counted: l.counted, Elapsed: l.last - l.from}
+	r := loadResult{At: l.id, Given: l.given, Counted: l.counted, Elapsed: l.to - l.from}
+	if err := l.recordUnanswered(); err != nil {
+		return r, err
+	}
 	if l.pace != nil {
-		r.Elapsed = l.to - l.from
 		for ; l.pace.next < l.to; l.pace.advance() {
 			r.Late++
 			if err := Record(l.latency, l.to-l.pace.next); err != nil {

@@ -32,12 +32,14 @@ type cluster struct {
 	forwards bool        // Under a fault: followers take messages.
 	changes  int         // How often a member has taken over, as far as takeovers has asked.
 	opened   openRequest // The part that all children have in common.
+	// lost has what children had used before they were killed, stopped or cut off.
+	lost map[*remote]usage
 }
 
 // openCluster starts a cluster whose storage is in dir, and waits for no leader. The caller closes it, also
 // after a failure.
 func (r *run) openCluster(ctx context.Context, dir string, s Setting) (*cluster, error) {
-	c := &cluster{run: r, setting: s}
+	c := &cluster{run: r, setting: s, lost: map[*remote]usage{}}
 	if err := c.start(dir); err != nil {
 		return c, err
 	}

@@ -49,7 +49,8 @@ type Config struct {
 	// trip between two places, from 0. The process with ID n is in place n − 1. Nil is for no delays.
 	RoundTrip func(a, b int) time.Duration
 	// Client gives the load a process of its own, which submits messages over TCP. It is in LoadPlace for
-	// RoundTrip. Without it, the load is in the processes that broadcast.
+	// RoundTrip. Without it, the load is in the processes that broadcast. A Fault always has a client,
+	// which is then in the place of the last process of its cluster.
 	Client    bool
 	LoadPlace int
 	// Machines run the processes, in turn. Without any, this machine runs them all. LoadFrom is the machine

@@ -39,6 +39,11 @@ func (c *cluster) passFault(ctx context.Context, duration, aftermath time.Durati
 	if err != nil {
 		return nil, err
 	}
+	if slices.Contains([]Fault{Terminate, KillNow, Freeze}, c.setting.Fault) {
+		if err := c.keepCosts(ctx, c.children[memberOf(o.Leader)]); err != nil {
+			return nil, err
+		}
+	}
 	if o.Before, err = c.cut(ctx, false); err != nil {
 		return nil, err
 	}
@@ -162,6 +167,11 @@ func (c *cluster) strike(ctx context.Context, o *Outage, window time.Duration) (
 func (c *cluster) crashFor(ctx context.Context, down time.Duration, members ...process.ID) error {
 	_, err := c.takeovers(ctx)
 	for _, id := range members {
+		if err := c.keepCosts(ctx, c.children[memberOf(id)]); err != nil {
+			return err
+		}
+	}
+	for _, id := range members {
 		c.children[memberOf(id)].crash()
 	}
 	if err = cmp.Or(err, wait.For(ctx, down)); err != nil {
@@ -198,6 +208,9 @@ func (c *cluster) roll(ctx context.Context, leader *remote, window time.Duration
 	for i := range n {
 		member := (first + i) % n
 		if _, err := c.takeovers(ctx); err != nil {
+			return err
+		}
+		if err := c.keepCosts(ctx, c.children[member]); err != nil {
 			return err
 		}
 		if err := c.children[member].terminate(ctx); err != nil {

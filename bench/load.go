@@ -40,6 +40,7 @@ type load struct {
 
 	// The following are run's.
 	given uint64     // Messages submitted.
+	made  []*Message // All that there are.
 	room  []*Message // Those that can be submitted.
 	batch []*Message // Those that due has taken.
 	// unmade is how many more messages of a size an open loop may make. It makes only those that it needs,
@@ -54,8 +55,7 @@ type load struct {
 	phase    phase
 	from, to time.Duration // When the measurement began and ended.
 	earlier  uint64        // Messages submitted before it began.
-	counted  int64         // Answers while measuring,
-	last     time.Duration // and when the last of them came.
+	counted  int64         // Answers while measuring.
 	latency  *hdrhistogram.Histogram
 	lateness *hdrhistogram.Histogram // Of an open loop: how long after it was due a message was sent.
 	timeline timeline
@@ -83,10 +83,16 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 	}
 	l.room = make([]*Message, s.Outstanding)
 	for i := range l.room {
-		l.room[i] = NewMessage(newPayload(s.Size), l.done)
+		l.room[i] = l.newMessage()
 	}
 	l.begun = time.Now()
 	return l
+}
+
+func (l *load) newMessage() *Message {
+	m := NewMessage(newPayload(l.size), l.done)
+	l.made = append(l.made, m)
+	return m
 }
 
 // run submits until over, and then waits until everything is answered.
@@ -155,7 +161,7 @@ func (l *load) due(now time.Duration) []*Message {
 	l.batch = l.batch[:0]
 	for ; len(l.room)+l.unmade > 0 && l.pace.next <= now; l.pace.advance() {
 		if len(l.room) == 0 {
-			l.room = append(l.room, NewMessage(newPayload(l.size), l.done))
+			l.room = append(l.room, l.newMessage())
 			l.unmade--
 		}
 		m := l.room[len(l.room)-1]

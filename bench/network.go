@@ -117,13 +117,34 @@ func (c Config) longest(processes int) (longest time.Duration) {
 	return longest
 }
 
-// delayed returns the addresses at which a process, or the load if from is −1, reaches others over links with
-// delays.
+// theClient is the number of the client on the links.
+const theClient = -1
+
+// clientPlace is the place of the client for Config.RoundTrip.
+func (c *cluster) clientPlace() int {
+	if c.setting.Fault != "" && !c.run.Client {
+		return c.setting.Processes - 1
+	}
+	return c.run.LoadPlace
+}
+
+// clientTrip is the longest round trip between the client and a process.
+func (c *cluster) clientTrip() (longest time.Duration) {
+	if c.run.RoundTrip == nil {
+		return 0
+	}
+	for to := range c.setting.Processes {
+		longest = max(longest, c.run.RoundTrip(c.clientPlace(), to))
+	}
+	return longest
+}
+
+// delayed returns the addresses at which a process, or theClient, reaches others over links with delays.
 func (c *cluster) delayed(from int, addresses []string) ([]string, error) {
 	reach := slices.Clone(addresses)
 	place := from
-	if from < 0 {
-		place = c.run.LoadPlace
+	if from == theClient {
+		place = c.clientPlace()
 	}
 	for to := range addresses {
 		if to == from {
@@ -151,12 +172,13 @@ func (c *cluster) openClient(ctx context.Context, open openRequest, replies []re
 	}
 	if c.links != nil {
 		var err error
-		if gates, err = c.delayed(-1, gates); err != nil {
+		if gates, err = c.delayed(theClient, gates); err != nil {
 			return err
 		}
 	}
 	c.forwards = replies[0].Forwards
 	open.Forwards = c.forwards
+	open.RoundTrip = max(open.RoundTrip, c.clientTrip()) // Its patience must cover its own way.
 	open.Gates, open.Peers, open.Reach, open.Disks, open.Credentials = gates, nil, nil, nil, nil
 	_, err := askOne(ctx, "the load", c.client, request{Do: doOpen, Open: &open})
 	return err

@@ -16,6 +16,7 @@ import (
 type measurement struct {
 	before, after map[*remote]reply // begin and end.
 	stopped       map[*remote]reply
+	lost          map[*remote]usage // Of the children that after lacks.
 	loads         []loadResult
 	settled       []settledReply
 	leaderChanged bool
@@ -73,6 +74,9 @@ func (c *cluster) measure(
 	if m.after, err = c.every(ctx, "a delivery", 2*drain, request{Do: doEnd}); err != nil {
 		return m, err
 	}
+	if m.lost, err = c.lostCosts(ctx); err != nil {
+		return m, err
+	}
 	stop := request{Do: doStop, GaveUp: m.outage.final()}
 	if m.stopped, err = c.every(ctx, "all answers", duration+drain, stop); err != nil {
 		return m, err
@@ -124,6 +128,9 @@ func (c *cluster) pass(ctx context.Context, duration time.Duration) (*Crash, err
 	}
 	for _, r := range c.children {
 		if leads := r.nodes[0] == now; leads == (kill.Who == AtLeader) {
+			if err := c.keepCosts(ctx, r); err != nil {
+				return nil, err
+			}
 			crash := &Crash{Process: r.nodes[0], At: time.Since(begun).Seconds()}
 			r.crash()
 			return crash, wait.For(ctx, duration-time.Since(begun))
@@ -215,10 +222,19 @@ func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, err
 // account adds what the processes have used.
 func (m measurement) account(r *Repetition, s Setting) {
 	var sum usage
+	peaks := map[string]uint64{} // By the members of a child. A restart does not add to the peak.
+	add := func(child *remote, after usage, peak uint64) {
+		sum = sum.plus(after.since(m.before[child].Used))
+		members := fmt.Sprint(child.nodes)
+		peaks[members] = max(peaks[members], peak)
+	}
 	for child, after := range m.after {
-		u := after.Used.since(m.before[child].Used)
-		sum = sum.plus(u)
-		peak := m.stopped[child].Used.PeakMemory
+		add(child, after.Used, m.stopped[child].Used.PeakMemory)
+	}
+	for child, last := range m.lost {
+		add(child, last, last.PeakMemory)
+	}
+	for _, peak := range peaks {
 		r.PeakMemory += peak
 		r.PeakLargest = max(r.PeakLargest, peak)
 	}

@@ -36,7 +36,8 @@ type Point struct {
 	Limits     Limits     `json:"limits,omitzero"`
 	Bandwidths Bandwidths `json:"bandwidths,omitzero"`
 	// LatencyRatio is the median latency divided by LeastLatency. It is nil unless the load is a closed
-	// loop with 1 outstanding, and if LeastLatency is 0.
+	// loop with 1 outstanding, and if LeastLatency is 0. It is also nil with Config.RoundTrip or other
+	// machines, whose round trips LeastLatency does not know.
 	LatencyRatio *float64 `json:"latencyOverLeast,omitempty"`
 	// BandwidthShare is the megabytes a second as a share of MostBandwidth.
 	BandwidthShare float64 `json:"bandwidthShare"`
@@ -74,10 +75,11 @@ type Repetition struct {
 	Repeated uint64 `json:"repeated,omitempty"`
 	// Outage is set if the setting has a Fault.
 	Outage *Outage `json:"outage,omitempty"`
-	// Traffic is set if the setting has a Bandwidth.
+	// Traffic is set if the setting has a Bandwidth, unless the cluster never came back.
 	Traffic *Traffic `json:"traffic,omitempty"`
 	// CPU is user and system time, and Allocations is the number of objects, for a million messages. Both
-	// are those of all processes, with their loads and readers.
+	// are those of all processes, with their loads and readers. A process that was killed or frozen counts
+	// with what it had used until then.
 	CPU            float64 `json:"cpuSecondsPerMillion"`
 	Allocations    float64 `json:"allocationsPerMillion"`
 	AllocatedBytes float64 `json:"allocatedBytesPerMessage"`

@@ -86,8 +86,7 @@ func reported(
 			if report.Conditions.Missing += r.Repeat - len(r.points[i]); len(r.points[i]) == 0 {
 				continue
 			}
-			last := r.last[i]
-			report.Points = append(report.Points, pointOf(s, r.points[i], last.Limits, last.Bandwidths))
+			report.Points = append(report.Points, r.point(i, s))
 		}
 		for _, f := range r.failures {
 			err = errors.Join(err, f.Err)
@@ -95,6 +94,15 @@ func reported(
 		return errors.Join(err, r.foreign)
 	})
 	return report, err
+}
+
+// point puts together the repetitions of the setting with an index.
+func (r *run) point(i int, s Setting) Point {
+	p := pointOf(s, r.points[i], r.last[i].Limits, r.last[i].Bandwidths)
+	if r.RoundTrip != nil || len(r.shown.hosts()) > 0 { // LeastLatency knows only this machine's loopback.
+		p.LatencyRatio = nil
+	}
+	return p
 }
 
 // storage is that of Paxon in a setting, and of a System that is built on Setup.Node.

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"context"
 	"runtime/metrics"
 	"time"
 )
@@ -41,6 +42,26 @@ func used() (usage, error) {
 	var err error
 	u.CPU, u.Resident, u.PeakMemory, err = systemUsage()
 	return u, err
+}
+
+// keepCosts asks a child what it has used. Call it before a fault that ends or freezes the child.
+func (c *cluster) keepCosts(ctx context.Context, child *remote) error {
+	r, err := askOne(ctx, "the costs", child, request{Do: doCount})
+	c.lost[child] = r.Used
+	return err
+}
+
+// lostCosts returns what those children have used that no longer count as alive. A liar and a process with
+// dropped links still run, so they are asked now.
+func (c *cluster) lostCosts(ctx context.Context) (map[*remote]usage, error) {
+	for _, child := range c.children {
+		if child.lies || child.crashed && c.setting.Fault == Drop {
+			if err := c.keepCosts(ctx, child); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return c.lost, nil
 }
 
 // since is what was used between two moments; the peak is that of all times.

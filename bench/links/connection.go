@@ -3,14 +3,16 @@ package links
 import (
 	"context"
 	"io"
+	"math"
 	"net"
 	"sync"
 	"sync/atomic"
 	"time"
 )
 
-// unidentified is the process of a connection whose bytes have not identified it yet.
-const unidentified = -1
+// unidentified is the process of a connection whose bytes have not identified it yet. Callers may
+// use −1 for a process of their own, such as a client.
+const unidentified = math.MinInt
 
 // connection is one on a link.
 type connection struct {

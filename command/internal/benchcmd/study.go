@@ -125,9 +125,6 @@ func (o *Options) planDelays() error {
 		o.Bench.WarmUp = max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest())
 	}
 	if o.LoadFrom == "" {
-		if len(o.faults) > 0 { // The client is beside the last process, which is its member.
-			o.Bench.LoadPlace = slices.Max(o.Dimensions.Processes) - 1
-		}
 		return nil
 	}
 	o.Bench.Client, o.Bench.LoadPlace = true, slices.Index(places, o.LoadFrom)
