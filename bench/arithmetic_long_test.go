@@ -49,3 +49,27 @@ func TestCostsIncludeALostLeader(t *testing.T) {
 		})
 	}
 }
+
+// An open loop of 100 messages a second has an instance for each at most, so it needs some time for a window.
+func TestTheWarmUpOutlastsTheFirstWindow(t *testing.T) {
+	measure := func(variant string, window uint64, extend bool) Repetition {
+		c := Config{Duration: time.Millisecond, Repeat: 1, Dir: t.TempDir(), ExtendWarmUp: extend}
+		c.Settings = []Setting{{
+			Processes: 3, Variant: variant, Size: 16, Rate: 100, Window: window, InProcess: true,
+		}}
+		r, err := Measure(t.Context(), c, "")
+		require.NoError(t, err)
+		return r
+	}
+	extended := measure("fall+spring", 32, true)
+	require.False(t, extended.InFirstWindow)
+	require.Greater(t, extended.Delivered, uint64(32))
+
+	given := measure("fall+spring", maxWindow, false)
+	require.True(t, given.InFirstWindow)
+	require.Zero(t, given.ExtraWarmUp)
+
+	other := measure("multi", maxWindow, true)
+	require.False(t, other.InFirstWindow)
+	require.Zero(t, other.ExtraWarmUp)
+}

@@ -98,3 +98,14 @@ func TestCostsOfAProcessThatWasStartedAgain(t *testing.T) {
 	require.InDelta(t, 10, r.WireBytes, 0)
 	require.EqualValues(t, 8, r.PeakMemory, "the two never ran together")
 }
+
+func TestTheReportTellsHowWarmUpsEnded(t *testing.T) {
+	r := sampleReport()
+	require.NotRegexp(t, "first 16 instances|warm-ups", tableOf(t, r)+r.sentence())
+	r.Points[0].Repetitions[0].InFirstWindow = true
+	for _, text := range []string{tableOf(t, r), r.sentence(), r.faultSentence()} {
+		require.Regexp(t, "warning: the warm-up of .* ended within the first 16 instances", text)
+	}
+	r.Points[0].Repetitions[0].ExtraWarmUp = 2.5
+	require.Contains(t, tableOf(t, r), "up to 2.5s more")
+}

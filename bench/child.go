@@ -237,6 +237,7 @@ func (c *child) leaders() (r reply, err error) {
 		r.Takeovers += int(m.takeovers.count.Load())
 		if m.applied != nil {
 			r.Applied += m.applied.Count()
+			r.Instance = max(r.Instance, m.applied.instance.Load())
 		}
 	}
 	return r, nil

@@ -19,6 +19,9 @@ type Config struct {
 	Duration time.Duration // The measured time of a repetition, more than 0.
 	WarmUp   time.Duration // The time under load before it, 0 or more.
 	Repeat   int           // How often each point is measured, at least 1.
+	// ExtendWarmUp lets the warm-up go on until the first window of instances is delivered, for 30 s at most.
+	// It applies to variants that need both phases only in that window: see Repetition.InFirstWindow.
+	ExtendWarmUp bool
 	// Dir is an existing directory on the disk to be measured. Each repetition makes a temporary
 	// directory there for its storage, and so does the measurement of the limits.
 	Dir string

@@ -106,6 +106,7 @@ type reply struct {
 	Addresses []string        `json:"addresses,omitempty"` // reserve; open: the gates, by Nodes.
 	Opened    []time.Duration `json:"opened,omitempty"`    // open, by Nodes.
 	Leaders   []process.ID    `json:"leaders,omitempty"`   // leader, by Nodes.
+	Instance  uint64          `json:"instance,omitempty"`  // leader: the last one that was applied here.
 	Used      usage           `json:"used"`                // begin, count and end.
 	Counted   int64           `json:"counted,omitempty"`   // count.
 	Loads     []loadResult    `json:"loads,omitempty"`     // stop.

@@ -19,6 +19,7 @@ type measurement struct {
 	lost          map[*remote]usage // Of the children that after lacks.
 	loads         []loadResult
 	settled       []settledReply
+	warmed        warmed
 	leaderChanged bool
 	crash         *Crash
 	outage        *Outage
@@ -50,7 +51,7 @@ func (c *cluster) measure(
 	if err != nil {
 		return m, err
 	}
-	if err := wait.For(ctx, warmUp); err != nil {
+	if m.warmed, err = c.warmUp(ctx, warmUp); err != nil {
 		return m, err
 	}
 	if m.before, err = c.every(ctx, "the begin", 0, request{
@@ -86,7 +87,7 @@ func (c *cluster) measure(
 		return m, err
 	}
 	m.leaderChanged = after != c.leads && m.crash == nil
-	if err := c.settle(ctx, &m, readTimes*(warmUp+duration)+drain); err != nil {
+	if err := c.settle(ctx, &m, readTimes*(warmUp+m.warmed.extension+duration)+drain); err != nil {
 		return m, err
 	}
 	m.traffic, err = traffic(m.settled[0].Count)
@@ -182,6 +183,7 @@ func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, err
 	r := Repetition{
 		LeaderChanged: m.leaderChanged, Crash: m.crash, Outage: m.outage, Traffic: m.traffic,
 		Delivered: m.settled[0].Count, Digest: m.settled[0].Digest, Repeated: m.settled[0].Repeated,
+		ExtraWarmUp: m.warmed.extension.Seconds(), InFirstWindow: m.warmed.early,
 	}
 	all, lateness := NewHistogram(), NewHistogram()
 	for _, l := range m.loads {

@@ -66,6 +66,10 @@ type Repetition struct {
 	LatenessP50 float64 `json:"latenessP50Seconds,omitempty"`
 	LatenessP99 float64 `json:"latenessP99Seconds,omitempty"`
 	Long        *Long   `json:"long,omitempty"` // With Config.Messages.
+	// ExtraWarmUp is the time that Config.ExtendWarmUp has added, in seconds. InFirstWindow says that the
+	// measurement began within the first window of instances, and that the variant is slower there.
+	ExtraWarmUp   float64 `json:"extraWarmUpSeconds,omitempty"`
+	InFirstWindow bool    `json:"inFirstWindow,omitempty"`
 	// Gap is the longest time without an answer.
 	Gap Gap `json:"longestGap"`
 	// Crash is the process that was killed, if one was. Repeated is how many messages were then applied

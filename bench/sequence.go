@@ -56,6 +56,7 @@ type Sequence struct {
 	digest   uint64
 	count    uint64        // How many messages were added,
 	shown    atomic.Uint64 // and shown.
+	instance atomic.Uint64 // That of place, for other goroutines.
 	repeated atomic.Uint64
 	err      atomic.Pointer[error]
 }
@@ -152,6 +153,7 @@ func (s *Sequence) At(in register.Instance) {
 		s.fail(fmt.Sprintf("instance %d", in), fmt.Sprintf("one after %d", s.place.Instance))
 	}
 	s.place = tob.Position{Instance: in}
+	s.instance.Store(uint64(in))
 }
 
 // Show lets others see, by Count, what was added.

@@ -150,7 +150,7 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"messages per second in total, instead of --outstanding: a `LIST`")
 	f.DurationVar(&o.Bench.Duration, "duration", 3*time.Second, "time of one measurement")
 	f.DurationVar(&o.Bench.WarmUp, "warm-up", time.Second,
-		"time under load before each measurement, longer with --rtt")
+		"time under load before each measurement, by default longer with --rtt or a slow load")
 	f.IntVar(&o.Bench.Repeat, "repeat", 6, "number of measurements of each point")
 	f.BoolVar(&o.Quick, "quick", false,
 		"shorten the measurements, so that all together take two minutes at most")

@@ -98,6 +98,7 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 		return err
 	}
 	o.addFaults()
+	o.Bench.ExtendWarmUp = !o.given("warm-up") && !o.Quick
 	if err := o.Bench.Check(); err != nil {
 		return cli.Usagef("--%w", err)
 	}

@@ -89,8 +89,8 @@ func (o *Options) planKill() error {
 	return nil
 }
 
-// warmUpTrips is for how many of the longest round trips a load runs before it is measured with --rtt. A new
-// leader reads a window of instances first.
+// warmUpTrips is for how many of the longest round trips a load runs at least before it is measured with
+// --rtt. Journals record the warm-up, so another number would keep finished runs from being redrawn.
 const warmUpTrips = 20
 
 // planDelays puts the processes into the places of --rtt, and the load into one of them.
