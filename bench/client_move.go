@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"context"
+	"math"
 	"net"
 	"slices"
 	"sync"
@@ -24,10 +25,32 @@ type manner struct {
 // retryTime is how long a refused message waits before it is sent again.
 const retryTime = time.Millisecond
 
-// patience is how long a message may be without an answer under a fault, before somebody acts.
-func (o *openRequest) patience() time.Duration {
+// answerTime is how long an answer may take under a fault, if the links have no limit. A client that goes to
+// the leader looks for another one after this time. It resends nothing unless another one leads.
+func (o *openRequest) answerTime() time.Duration {
 	const least, trips = 100 * time.Millisecond, 4
 	return least + trips*o.RoundTrip
+}
+
+// patience is how long a member of any system waits for a message, before it has the client resend it. It
+// includes the time that limited links need for all messages in flight. An earlier retry would only lengthen
+// their queues.
+func (o *openRequest) patience() time.Duration {
+	load := o.Setting
+	if load.Rate > 0 {
+		load.Outstanding = o.backlog()
+		load.Rate = 0
+	}
+	return o.answerTime() + load.drainTime()
+}
+
+// backlog is how many messages of an open loop are in flight at the end of an election.
+func (o *openRequest) backlog() int {
+	const suspicions = 3 // The slowest election, that of hashicorp/raft.
+	outage := suspicions*cmp.Or(o.Suspicion, suspicion) + o.answerTime()
+	due := math.Ceil(o.Setting.Rate * outage.Seconds())
+	room := float64(o.Setting.mostOutstanding())
+	return int(min(due, room))
 }
 
 // move connects to another member, and sends it all messages that have no answer. It returns false if the

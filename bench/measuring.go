@@ -44,7 +44,7 @@ func (c *child) manner() manner {
 	if c.setting.Fault == "" || c.opened.Forwards {
 		return manner{stays: c.opened.Forwards}
 	}
-	return manner{patience: c.opened.patience()}
+	return manner{patience: c.opened.answerTime()}
 }
 
 // broadcasters are the loads that there are.

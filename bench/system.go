@@ -29,12 +29,16 @@ type Setup struct {
 	Fsync       bool          // Whether everything promised is fsynced first.
 	Outstanding int           // The maximum number of messages in flight.
 	Suspicion   time.Duration // After how long without a message a leader is suspected.
+	// RoundTrip is the longest emulated round trip between two members, and 0 without delays. A system needs
+	// it to size its pipeline.
+	RoundTrip time.Duration
 	// Applied takes what the member applies. It is nil for a member that is no learner, and for one that is
 	// opened again without Faults.
 	Applied *Sequence
 	Again   bool // The member has run on Dir before.
 	Faults  bool // The setting has a Fault, so the member must be a Survivor.
-	// Patience is how long a Survivor waits for a message that it may have lost.
+	// Patience is how long a Survivor waits for a message that it may have lost. It covers the round
+	// trips, and the time that limited links need for the messages in flight.
 	Patience time.Duration
 	// Led counts the changes of leader, under faults and on limited links. A member calls it with each new
 	// result of Member.Leader. It does not block.
