@@ -34,6 +34,8 @@ const (
 	etcdMessage   = 1 << 20
 	etcdInflight  = 512
 	etcdApply     = 64 << 20 // Bytes being applied at a time.
+	// etcdFarInflight takes the place of etcdInflight over emulated round trips.
+	etcdFarInflight = 4096
 	// etcdOnLoop is the most bytes that a follower writes and fsyncs on its loop, as in Paxon.
 	etcdOnLoop = 64 << 10
 )
@@ -68,8 +70,7 @@ func (e etcdSystem) Settings(fsync bool) string {
 		entries = fmt.Sprintf("callers gathered, messages packed into entries of up to %d B", etcdPack)
 	}
 	return fmt.Sprintf("RawNode, AsyncStorageWrites, storage in memory over a log: %s; %s; proposals "+
-		"batched, MaxSizePerMsg %d, MaxInflightMsgs %d, PreVote, CheckQuorum; plain TCP, hand-set frames",
-		log, entries, etcdMessage, etcdInflight)
+		"batched, %s; plain TCP, hand-set frames", log, entries, etcdSettings())
 }
 
 // Open implements System. The first member campaigns once all are connected.
@@ -173,7 +174,7 @@ func (e etcdSystem) newNode(s bench.Setup, store *etcdStore) (n *etcdNode, err e
 	}
 	n.inbox = newEtcdInbox(n.handle, e.packs)
 	n.failed, n.fail = context.WithCancelCause(context.Background())
-	c := etcdConfig(n.id)
+	c := etcdConfig(s)
 	c.Storage, c.AsyncStorageWrites = n.storage, true
 	c.DisableProposalForwarding = store == nil && !s.Faults
 	if store != nil {
@@ -209,15 +210,25 @@ func etcdVoters(n int) (voters []uint64) {
 }
 
 // etcdConfig is what both drivers have in common.
-func etcdConfig(id uint64) *raft.Config {
-	return &raft.Config{
-		ID: id, ElectionTick: etcdElection, HeartbeatTick: etcdHeartbeat, Applied: 1,
+func etcdConfig(s bench.Setup) *raft.Config {
+	c := &raft.Config{
+		ID: uint64(s.Member + 1), ElectionTick: etcdElection, HeartbeatTick: etcdHeartbeat, Applied: 1,
 		MaxSizePerMsg: etcdMessage, MaxCommittedSizePerReady: etcdApply,
 		MaxInflightMsgs: etcdInflight, CheckQuorum: true, PreVote: true,
 		DisableProposalForwarding: true,
 		// A mistake makes the run fail.
 		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 	}
+	if s.RoundTrip > 0 {
+		c.MaxInflightMsgs = etcdFarInflight
+	}
+	return c
+}
+
+// etcdSettings describes etcdConfig for the report.
+func etcdSettings() string {
+	return fmt.Sprintf("MaxSizePerMsg %d, MaxInflightMsgs %d (%d with --rtt), PreVote, CheckQuorum",
+		etcdMessage, etcdInflight, etcdFarInflight)
 }
 
 // etcdQueue is how many turns of the loop may wait for the append thread.

@@ -32,9 +32,8 @@ func (etcdReadySystem) Settings(fsync bool) string {
 		log = "one write for each Ready (written, not forced)"
 	}
 	return fmt.Sprintf("the loop of its documentation: Node, proposals batched, MemoryStorage over a "+
-		"log: %s, on zero-filled recycled files; a leader sends before it writes; MaxSizePerMsg %d, "+
-		"MaxInflightMsgs %d, PreVote, CheckQuorum; plain TCP, hand-set frames", log, etcdMessage,
-		etcdInflight)
+		"log: %s, on zero-filled recycled files; a leader sends before it writes; %s; "+
+		"plain TCP, hand-set frames", log, etcdSettings())
 }
 
 // Open implements System. The first member campaigns once all are connected.
@@ -46,7 +45,7 @@ func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (bench.Member, e
 	if n.network, err = connect(ctx, s); err != nil {
 		return nil, errors.Join(err, n.log.close())
 	}
-	c := etcdConfig(n.id)
+	c := etcdConfig(s)
 	c.Storage = n.storage
 	n.node = raft.RestartNode(c)
 	n.goroutines.Go(func() { n.run(n.ready) })

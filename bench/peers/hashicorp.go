@@ -29,6 +29,7 @@ const (
 	hashicorpAppend  = 1024 // Entries of an AppendEntries, the most that it takes.
 	hashicorpCache   = 16384
 	hashicorpTimeout = 10 * time.Second
+	hashicorpFarRPCs = 512 // In flight to a follower, over emulated round trips.
 )
 
 // Name implements System.
@@ -59,8 +60,9 @@ func (h hashicorpSystem) Settings(fsync bool) string {
 	case !fsync:
 		log += ", file system whose Sync does nothing (written, not forced)"
 	}
-	return fmt.Sprintf("%s; MaxAppendEntries %d, BatchApplyCh, BatchingFSM, TCP transport; ApplyLog, "+
-		"futures collected in order", log, hashicorpAppend)
+	return fmt.Sprintf("%s; MaxAppendEntries %d, BatchApplyCh, BatchingFSM, TCP transport, "+
+		"MaxRPCsInFlight %d (%d with --rtt); ApplyLog, futures collected in order",
+		log, hashicorpAppend, raft.DefaultMaxRPCsInFlight, hashicorpFarRPCs)
 }
 
 // Open implements System.
@@ -129,6 +131,14 @@ type hashicorpMember struct {
 	collector *collector
 }
 
+// hashicorpRPCs is MaxRPCsInFlight. The library advises more than its default only for long round trips.
+func hashicorpRPCs(roundTrip time.Duration) int {
+	if roundTrip > 0 {
+		return hashicorpFarRPCs
+	}
+	return raft.DefaultMaxRPCsInFlight
+}
+
 // open makes the Raft.
 func (h *hashicorpMember) open(s bench.Setup, system hashicorpSystem) error {
 	log := hclog.New(&hclog.LoggerOptions{Level: hclog.Error, Output: os.Stderr})
@@ -136,6 +146,7 @@ func (h *hashicorpMember) open(s bench.Setup, system hashicorpSystem) error {
 		&raft.NetworkTransportConfig{
 			MaxPool: members, Timeout: hashicorpTimeout, Logger: log,
 			ServerAddressProvider: hashicorpAddresses(s.Addresses),
+			MaxRPCsInFlight:       hashicorpRPCs(s.RoundTrip),
 		})
 	if err != nil {
 		return err

@@ -43,16 +43,17 @@ func (c *etcdEdits) start(id int) (err error) {
 	if err != nil {
 		return err
 	}
-	ready, err := newEtcdReady(bench.Setup{
+	setup := bench.Setup{
 		Addresses: make([]string, members), Led: func(int) {}, // It has links of its own.
 		Member: id - 1, Dir: dirOf(c.dir, id), Fsync: true, Suspicion: editSuspicion,
-	})
+	}
+	ready, err := newEtcdReady(setup)
 	if err != nil {
 		return errors.Join(err, listener.Close())
 	}
 	n := &etcdChanging{etcdReady: ready, cluster: c}
 	n.state.Store(&raftpb.ConfState{})
-	config := etcdConfig(n.id)
+	config := etcdConfig(setup)
 	config.Storage, config.DisableProposalForwarding = n.storage, false
 	n.node, n.network, c.nodes[id] = raft.RestartNode(config), &etcdNetwork{}, n
 	n.goroutines.Go(func() { n.run(n.ready) })
