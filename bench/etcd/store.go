@@ -84,15 +84,16 @@ func (s *store) Load(ctx context.Context, l tables.Load) (speed tables.Speed, er
 	defer stop()
 	begin := time.Now().Add(l.WarmUp)
 	end := begin.Add(l.Duration)
-	all := histogram()
+	all, counted := histogram(), 0
 	var mu sync.Mutex
 	var group sync.WaitGroup
 	for n := range l.Clients {
 		group.Go(func() {
-			own, failed := loop(ctx, connections[n%len(connections)], l, s.value, begin, end)
+			own, answers, failed := loop(ctx, connections[n%len(connections)], l, s.value, begin, end)
 			mu.Lock()
 			defer mu.Unlock()
 			all.Merge(own)
+			counted += answers
 			if failed != nil {
 				err = errors.Join(err, failed)
 				stop()
@@ -102,7 +103,7 @@ func (s *store) Load(ctx context.Context, l tables.Load) (speed tables.Speed, er
 	group.Wait()
 	quantile := func(percent float64) float64 { return float64(all.ValueAtQuantile(percent)) / 1e6 }
 	return tables.Speed{
-		PerSecond: float64(all.TotalCount()) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
+		PerSecond: float64(counted) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
 	}, err
 }
 
@@ -125,29 +126,34 @@ func (s *store) connect(l tables.Load) (all []*clientv3.Client, err error) {
 	return all, nil
 }
 
-// loop is a client that runs until end. Operations that end after begin count.
+// loop is a client that runs until end. It returns the latencies of the operations that end after begin,
+// also of the one in flight at the end. The count is of those that end in time.
 func loop(
 	ctx context.Context, c *clientv3.Client, l tables.Load, value string, begin, end time.Time,
-) (*hdrhistogram.Histogram, error) {
-	h := histogram()
+) (h *hdrhistogram.Histogram, counted int, err error) {
+	h = histogram()
 	for {
 		asked := time.Now()
 		if asked.After(end) {
-			return h, nil
+			return h, counted, nil
 		}
-		var err error
 		if l.Write {
 			_, err = c.Put(ctx, tables.KeyOf(rand.Uint64N(uint64(l.Keys))), value)
 		} else {
 			_, err = c.Get(ctx, tables.KeyOf(rand.Uint64N(uint64(l.Keys))))
 		}
 		if err != nil {
-			return h, err
+			return h, counted, err
 		}
-		if now := time.Now(); now.After(begin) && !now.After(end) {
-			if err := h.RecordValue(int64(now.Sub(asked))); err != nil {
-				return h, err
-			}
+		now := time.Now()
+		if !now.After(begin) {
+			continue
+		}
+		if !now.After(end) {
+			counted++
+		}
+		if err := h.RecordValue(int64(now.Sub(asked))); err != nil {
+			return h, counted, err
 		}
 	}
 }

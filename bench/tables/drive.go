@@ -63,8 +63,9 @@ func Drive(ctx context.Context, l Load, clients []Records) (speed Speed, err err
 		})
 	}
 	group.Wait()
-	times := newHistogram()
+	times, counted := newHistogram(), 0
 	for i := range all {
+		counted += all[i].counted
 		times.Merge(all[i].times)
 		err = errors.Join(err, all[i].failed)
 	}
@@ -73,7 +74,7 @@ func Drive(ctx context.Context, l Load, clients []Records) (speed Speed, err err
 	}
 	quantile := func(percent float64) float64 { return float64(times.ValueAtQuantile(percent)) / 1e6 }
 	return Speed{
-		PerSecond: float64(times.TotalCount()) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
+		PerSecond: float64(counted) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
 	}, err
 }
 
@@ -88,11 +89,13 @@ type driven struct {
 	chooser chooser
 	value   []byte
 	times   *hdrhistogram.Histogram
+	counted int // Operations that ended in the measured time.
 	events  []event
 	failed  error
 }
 
-// loop makes operations until the time is over. Those that end after the warm-up count.
+// loop makes operations until the time is over. Those that end after the warm-up have their latency
+// counted, also the one in flight at the end.
 func (c *driven) loop(ctx context.Context) error {
 	for {
 		begun := time.Since(c.begun)
@@ -103,10 +106,14 @@ func (c *driven) loop(ctx context.Context) error {
 			return err
 		}
 		ended := time.Since(c.begun)
-		if ended > c.load.WarmUp && ended <= c.load.WarmUp+c.load.Duration {
-			if err := c.times.RecordValue(int64(ended - begun)); err != nil {
-				return err
-			}
+		if ended <= c.load.WarmUp {
+			continue
+		}
+		if ended <= c.load.WarmUp+c.load.Duration {
+			c.counted++
+		}
+		if err := c.times.RecordValue(int64(ended - begun)); err != nil {
+			return err
 		}
 	}
 }

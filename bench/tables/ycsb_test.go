@@ -77,6 +77,35 @@ func TestDrive(t *testing.T) {
 	}
 }
 
+// stalling answers its first read after a millisecond, and each later one after a second.
+type stalling struct {
+	Records
+	reads int
+}
+
+func (s *stalling) Read(context.Context, string) ([]byte, error) {
+	s.reads++
+	if s.reads == 1 {
+		<-time.After(time.Millisecond)
+	} else {
+		<-time.After(time.Second)
+	}
+	return make([]byte, stampSize), nil
+}
+
+// TestDriveStalls counts the latency of the operation in flight at the end, in virtual time.
+func TestDriveStalls(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		speed, err := Drive(t.Context(), Load{
+			Workload: "c", Distribution: workloadOf("c").distribution, Keys: 10, Size: stampSize,
+			Duration: 100 * time.Millisecond,
+		}, []Records{&stalling{}})
+		require.NoError(t, err)
+		assert.InEpsilon(t, 10, speed.PerSecond, 1e-9)
+		assert.InEpsilon(t, 1000, speed.P99, 0.01)
+	})
+}
+
 // TestDriveStale finds the stores that answer old values, those of other records, or none.
 func TestDriveStale(t *testing.T) {
 	for want, spoil := range map[string]func([][]byte) []byte{
