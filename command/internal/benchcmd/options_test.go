@@ -1,6 +1,7 @@
 package benchcmd
 
 import (
+	"io"
 	"testing"
 	"time"
 
@@ -26,5 +27,15 @@ func TestQuick(t *testing.T) {
 		round := time.Duration(c.points)*each + bench.Overhead(o.Bench.Settings)
 		assert.LessOrEqual(t, time.Duration(o.Bench.Repeat)*round, quickTime)
 		assert.LessOrEqual(t, o.Bench.Duration, 4*time.Second)
+	}
+}
+
+func TestOnlyTheDefaultWarmUpIsExtended(t *testing.T) {
+	for given, want := range map[string]bool{"repeat": true, "warm-up": false, "quick": false} {
+		o := Options{Given: []string{given}, Quick: given == "quick", Fsync: "off"}
+		o.Bench = bench.Config{Repeat: 1, Duration: time.Second, WarmUp: time.Second}
+		o.Dimensions = bench.Dimensions{Processes: []int{3}, Sizes: []int{16}, Outstandings: []int{1}}
+		require.NoError(t, o.Plan(t.Context(), io.Discard))
+		assert.Equal(t, want, o.Bench.ExtendWarmUp, given)
 	}
 }
