@@ -88,7 +88,7 @@ func FuzzReply(f *testing.F) {
 		if err != nil || len(r.Settled) == 0 {
 			return
 		}
-		all := map[*remote]reply{nil: r}
+		all := map[*remote]reply{new(remote): r}
 		m := measurement{
 			before: all, after: all, stopped: all, loads: r.Loads, settled: r.Settled,
 		}

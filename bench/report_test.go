@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/process"
 )
 
 func spreadAt(v float64) Spread { return Spread{v, v, v} }
@@ -70,7 +72,7 @@ func TestLimitsOfSettings(t *testing.T) {
 
 // TestRepetition adds up what two broadcasters in two processes measured.
 func TestRepetition(t *testing.T) {
-	first, second := &remote{}, &remote{}
+	first, second := &remote{nodes: []process.ID{1}}, &remote{nodes: []process.ID{2}}
 	m := measurement{
 		before: map[*remote]reply{
 			first:  {Used: usage{CPU: 5, Allocs: 10, Forces: 1, WireBytes: 100}},
