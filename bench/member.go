@@ -40,7 +40,8 @@ func (c *child) openMembers(system System, o *openRequest) error {
 		s := Setup{
 			Member: memberOf(id), Addresses: o.Peers, Dir: filepath.Join(o.Dir, id.String()),
 			Fsync: c.setting.Fsync, Outstanding: c.setting.mostOutstanding(),
-			Suspicion: cmp.Or(o.Suspicion, suspicion), RoundTrip: o.RoundTrip, child: c,
+			Suspicion: cmp.Or(o.Suspicion, suspicion), child: c,
+			RoundTrip: o.RoundTrip, Bandwidth: c.setting.Bandwidth,
 			Again: o.Again, Faults: c.setting.Fault != "", Led: m.takeovers.led, Patience: o.patience(),
 		}
 		if reach := o.Reach[id]; reach != nil {

@@ -52,7 +52,9 @@ func TestPatienceCoversTheLinks(t *testing.T) {
 			load := scene.load
 			load.Processes, load.Size, load.Bandwidth = 3, size, 8*bytesPerSecond
 			atLeader := float64(scene.queued*size*(load.Processes-1)) / bytesPerSecond
-			patience := setupFor(t, openRequest{Setting: load}).Patience.Seconds()
+			s := setupFor(t, openRequest{Setting: load})
+			require.Equal(t, load.Bandwidth, s.Bandwidth)
+			patience := s.Patience.Seconds()
 			require.Greater(t, patience, 2*atLeader)
 			require.Less(t, patience, 10*atLeader, "a lost message must come back")
 		})

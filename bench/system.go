@@ -32,6 +32,8 @@ type Setup struct {
 	// RoundTrip is the longest emulated round trip between two members, and 0 without delays. A system needs
 	// it to size its pipeline.
 	RoundTrip time.Duration
+	// Bandwidth is that of the member's emulated uplink and downlink, in bits a second. 0 is no limit.
+	Bandwidth int64
 	// Applied takes what the member applies. It is nil for a member that is no learner, and for one that is
 	// opened again without Faults.
 	Applied *Sequence

@@ -16,6 +16,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"paxon/bench"
+	"paxon/internal/bandwidth"
 )
 
 // etcdSystem is etcd/raft with a driver of our own, since the library has none; README.md says what is in
@@ -36,6 +37,10 @@ const (
 	etcdApply     = 64 << 20 // Bytes being applied at a time.
 	// etcdFarInflight takes the place of etcdInflight over emulated round trips.
 	etcdFarInflight = 4096
+	// etcdLinkQueue is how long appends may wait in the queue of a limited link, ahead of a heartbeat.
+	etcdLinkQueue = 200 * time.Millisecond
+	// etcdLinkAppends is how many appends of the largest size fill MaxInflightBytes.
+	etcdLinkAppends = 4
 	// etcdOnLoop is the most bytes that a follower writes and fsyncs on its loop, as in Paxon.
 	etcdOnLoop = 64 << 10
 )
@@ -222,13 +227,26 @@ func etcdConfig(s bench.Setup) *raft.Config {
 	if s.RoundTrip > 0 {
 		c.MaxInflightMsgs = etcdFarInflight
 	}
+	if s.Bandwidth > 0 {
+		c.MaxInflightBytes = etcdInflightBytes(s)
+		c.MaxSizePerMsg = min(etcdMessage, c.MaxInflightBytes/etcdLinkAppends)
+	}
 	return c
+}
+
+// etcdInflightBytes is the bandwidth-delay product of one follower's share of the leader's uplink.
+func etcdInflightBytes(s bench.Setup) uint64 {
+	followers := max(1, len(s.Addresses)-1)
+	share := bandwidth.Rate(s.Bandwidth).Bytes() / float64(followers)
+	delay := s.RoundTrip + etcdLinkQueue
+	return uint64(share * delay.Seconds())
 }
 
 // etcdSettings describes etcdConfig for the report.
 func etcdSettings() string {
-	return fmt.Sprintf("MaxSizePerMsg %d, MaxInflightMsgs %d (%d with --rtt), PreVote, CheckQuorum",
-		etcdMessage, etcdInflight, etcdFarInflight)
+	return fmt.Sprintf("MaxSizePerMsg %d, MaxInflightMsgs %d (%d with --rtt), PreVote, CheckQuorum; "+
+		"with --bandwidth, MaxInflightBytes for a round trip and %v, in at least %d appends",
+		etcdMessage, etcdInflight, etcdFarInflight, etcdLinkQueue, etcdLinkAppends)
 }
 
 // etcdQueue is how many turns of the loop may wait for the append thread.

@@ -69,8 +69,7 @@ func withCoded() (*catalog.Catalog, error) {
 	return catalog.New(season)
 }
 
-// The messages in flight take linksSeconds at the bound. A longer queue would make etcd/raft's driver miss
-// heartbeats.
+// The messages in flight take linksSeconds at the bound.
 const (
 	linksSize    = 4 << 10
 	linksSeconds = 0.4

@@ -62,9 +62,9 @@ func TestHashicorpFillsALongRoundTrip(t *testing.T) {
 	}
 }
 
-// Over a long round trip, etcd/raft sends each of 16,000 proposals a second at once.
-func TestEtcdFillsALongRoundTrip(t *testing.T) {
-	s := farSetup("")
+// unansweredAppends returns how many proposals of a size etcd/raft sends before its follower answers.
+func unansweredAppends(t *testing.T, s bench.Setup, proposals, size int) int {
+	t.Helper()
 	c := etcdConfig(s)
 	c.Storage = newEtcdStorage(etcdVoters(len(s.Addresses)))
 	c.AsyncStorageWrites = true
@@ -83,9 +83,25 @@ func TestEtcdFillsALongRoundTrip(t *testing.T) {
 	require.NoError(t, leader.Step(raftpb.Message{
 		Type: raftpb.MsgAppResp, From: 2, To: 1, Term: leader.Status().Term, Index: 2,
 	}))
-	proposals := int(16000 * s.RoundTrip.Seconds())
 	for range proposals {
-		require.NoError(t, leader.Propose([]byte("message")))
+		require.NoError(t, leader.Propose(make([]byte, size)))
 	}
-	require.Equal(t, proposals, leader.Status().Progress[2].Inflights.Count())
+	return leader.Status().Progress[2].Inflights.Count()
+}
+
+// Over a long round trip, etcd/raft sends each of 16,000 proposals a second at once.
+func TestEtcdFillsALongRoundTrip(t *testing.T) {
+	s := farSetup("")
+	proposals := int(16000 * s.RoundTrip.Seconds())
+	require.Equal(t, proposals, unansweredAppends(t, s, proposals, 128))
+}
+
+// On a thin link, etcd/raft fills the round trip, and its heartbeats pass the queue before an election.
+func TestEtcdBoundsTheQueueOfAThinLink(t *testing.T) {
+	const size, bytesPerSecond = 4096, 2_500_000
+	s := farSetup("")
+	s.Bandwidth = 8 * bytesPerSecond
+	onLink := float64(unansweredAppends(t, s, 1024, size)*size) / bytesPerSecond
+	require.Greater(t, onLink, s.RoundTrip.Seconds())
+	require.Less(t, onLink, s.Suspicion.Seconds()/2)
 }
