@@ -10,8 +10,8 @@ import (
 
 // done takes messages back. It is called on any goroutine.
 func (l *load) done(messages []*Message, err error) {
-	now := time.Since(l.begun)
 	l.mu.Lock()
+	now := time.Since(l.begun) // Under the lock, so that no answer is before the begin or an earlier answer.
 	l.note(err)
 	if l.phase == measuring {
 		l.counted += int64(len(messages))

@@ -54,9 +54,7 @@ func (c *cluster) measure(
 	if m.warmed, err = c.warmUp(ctx, warmUp); err != nil {
 		return m, err
 	}
-	if m.before, err = c.every(ctx, "the begin", 0, request{
-		Do: doBegin, Profile: c.run.Profiles != "", Slice: c.run.Timeline,
-	}); err != nil {
+	if m.before, err = c.begin(ctx, load.At); err != nil {
 		return m, err
 	}
 	switch {
@@ -72,7 +70,7 @@ func (c *cluster) measure(
 	if err != nil {
 		return m, err
 	}
-	if m.after, err = c.every(ctx, "a delivery", 2*drain, request{Do: doEnd}); err != nil {
+	if m.after, err = c.end(ctx, load.At, 2*drain); err != nil {
 		return m, err
 	}
 	if m.lost, err = c.lostCosts(ctx); err != nil {
