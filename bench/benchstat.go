@@ -27,7 +27,8 @@ func (r Report) Benchstat(w io.Writer) error {
 	for _, p := range r.Points {
 		name := p.benchmark(c.Cores)
 		for _, repetition := range p.Repetitions {
-			lines = append(lines, fmt.Sprintf("%s %d%s", name, repetition.Messages, repetition.values()))
+			values := repetition.values(p.metered())
+			lines = append(lines, fmt.Sprintf("%s %d%s", name, repetition.Messages, values))
 		}
 	}
 	_, err := io.WriteString(w, strings.Join(lines, "\n")+"\n")
@@ -54,28 +55,25 @@ func (s Setting) benchmark(cores int) string {
 		s.Window, s.Batch, s.At, s.Size, s.Load(), cores)
 }
 
-// values returns the figures of a line, each after a tab and with its unit.
-func (r Repetition) values() string {
+// values returns the figures of a line, each after a tab and with its unit. Only a metered system has fsyncs
+// and wire bytes.
+func (r Repetition) values(metered bool) string {
 	const ns = 1e9
 	var b strings.Builder
-	for _, v := range []struct {
-		value float64
-		unit  string
-	}{
-		{ns / r.PerSecond, "ns/op"},
-		{r.PerSecond, "msgs/s"},
-		{r.MBPerSecond, "MB/s"},
-		{r.P50 * ns, "p50-ns"},
-		{r.P99 * ns, "p99-ns"},
-		{r.P999 * ns, "p99.9-ns"},
-		{r.Max * ns, "max-ns"},
-		{r.CPU * 1e3, "cpu-ns/op"}, // A second for a million is a microsecond for one.
-		{r.Allocations * 1e-6, "allocs/op"},
-		{float64(r.PeakMemory), "peak-B"},
-		{r.Forces, "forces/op"},
-		{r.WireBytes, "wire-B/op"},
-	} {
-		fmt.Fprintf(&b, "\t%.6g %s", v.value, v.unit)
+	add := func(value float64, unit string) { fmt.Fprintf(&b, "\t%.6g %s", value, unit) }
+	add(ns/r.PerSecond, "ns/op")
+	add(r.PerSecond, "msgs/s")
+	add(r.MBPerSecond, "MB/s")
+	add(r.P50*ns, "p50-ns")
+	add(r.P99*ns, "p99-ns")
+	add(r.P999*ns, "p99.9-ns")
+	add(r.Max*ns, "max-ns")
+	add(r.CPU*1e3, "cpu-ns/op") // A second for a million is a microsecond for one.
+	add(r.Allocations*1e-6, "allocs/op")
+	add(float64(r.PeakMemory), "peak-B")
+	if metered {
+		add(r.Forces, "forces/op")
+		add(r.WireBytes, "wire-B/op")
 	}
 	return b.String()
 }
