@@ -25,6 +25,8 @@ type SystemInfo struct {
 	Faults bool `json:"faults,omitempty"`
 	// AnyNumber says that a cluster without faults may have another number of members than three.
 	AnyNumber bool `json:"anyNumber,omitempty"`
+	// OwnTimeouts says that its driver cannot set Setup.Suspicion.
+	OwnTimeouts bool `json:"ownTimeouts,omitempty"`
 	// Least is the fewest messages in flight with which it can be measured.
 	Least int `json:"leastOutstanding,omitempty"`
 }

@@ -137,6 +137,7 @@ func (d described) Describe() bench.SystemInfo {
 		info.Faults = !s.memory
 	case natsSystem:
 		info.Direct = "its servers tell each other their own addresses, and would go around the links"
+		info.OwnTimeouts = true
 	case dragonboatSystem:
 		info.Direct = "its members accept a peer at one address only"
 		info.Faults = true

@@ -30,6 +30,15 @@ func (o *Options) peerSystems(ctx context.Context, notes io.Writer) (all []bench
 	return all, err
 }
 
+// checkSuspicion refuses a time-out for a system that would ignore it.
+func (o *Options) checkSuspicion(peer bench.SystemInfo) error {
+	if o.given("suspicion") && peer.OwnTimeouts {
+		return cli.Usagef("--suspicion and --peer %s: expected one of them, because that system keeps "+
+			"its own time-outs", peer.Name)
+	}
+	return nil
+}
+
 // findPeers returns the command that runs other systems: the program that was given, one beside this program
 // or on the path, or one that is built from the repository.
 func findPeers(ctx context.Context, given string, notes io.Writer) ([]string, error) {

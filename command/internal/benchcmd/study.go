@@ -185,6 +185,9 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		if err := o.checkLinks(peer); err != nil {
 			return err
 		}
+		if err := o.checkSuspicion(peer); err != nil {
+			return err
+		}
 	}
 	if d.TLS {
 		return cli.Usagef("--peer and --tls: expected one of them, because the other systems run without TLS")
