@@ -49,6 +49,9 @@
 //	                reads its deliveries, as an application does, and that is measured too
 //	B8 Fair faults  every system has the same client and the same fault. A gap is compared with the longest
 //	                one in an equally long time before the fault, on the same cluster
+//	B9 Arithmetic   the figures keep the identities of package internal/identities, under any load of the
+//	                machine: rate times time is the count, no latency is below its round trips, no rate is
+//	                above a link, and all formats agree. A cost that a system does not report is absent
 //
 // Their tests:
 //
@@ -60,6 +63,7 @@
 //	B6   TestOpenLoopIsBounded
 //	B7   TestLoadAllocatesNothing
 //	B8   TestWindows, TestRunWithFaults; TestFaults in bench/peers
+//	B9   TestIdentities in bench/peers/draws; TestUnreportedCostsAreAbsent
 //
 // An example. The main function of the program must call ServeChild if IsChild returns true:
 //
