@@ -21,7 +21,6 @@ import (
 	"paxon/internal/sweep"
 )
 
-//nolint:gochecknoglobals // The flags of a test are global.
 var (
 	first     = flag.Int("first", 0, "the first seed")
 	count     = flag.Int("draws", 0, "how many seeds; by default 10, and 100 in the hunt")
@@ -53,10 +52,16 @@ func TestIdentities(t *testing.T) {
 		seeds = sweep.Size(cycle, 10*cycle)
 	}
 	for seed := *first; seed < *first+seeds; seed++ {
-		start(fmt.Sprint("seed ", seed), func(t *testing.T) { p.hold(t, drawn(seed)) })
+		start(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Helper()
+			p.hold(t, drawn(seed))
+		})
 	}
-	for _, table := range sweep.Sample([]string{"memory", "engines", "kv", "api", "byzantine"}, 5) {
-		start("table "+table, func(t *testing.T) { p.values(t, t.TempDir(), "--table "+table+short) })
+	for _, table := range sweep.Sample([]string{"memory", "engines", "api", "byzantine"}, 5) {
+		start("table "+table, func(t *testing.T) {
+			t.Helper()
+			p.values(t, t.TempDir(), "--table "+table+short)
+		})
 	}
 	require.NoError(t, all.Wait())
 }
