@@ -25,8 +25,11 @@ func (r Report) addStudies(all map[string]plot.Picture) {
 	}
 	all["timeline"] = r.overTime("Throughput over time", "throughput, messages/s", false,
 		func(i Instant) float64 { return i.PerSecond })
-	all["timeline-p99"] = r.overTime("99th-percentile latency over time", "99th-percentile latency, ms", true,
+	tail := r.overTime("99th-percentile latency over time", "99th-percentile latency, ms", true,
 		func(i Instant) float64 { return i.P99 * 1e3 })
+	if len(tail.Lines) > 0 { // With few answers, no slice may have one in each repetition.
+		all["timeline-p99"] = tail
+	}
 }
 
 // curve is one or two figures of latency against throughput, the second dashed.
