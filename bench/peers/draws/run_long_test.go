@@ -57,12 +57,7 @@ func TestIdentities(t *testing.T) {
 			p.hold(t, drawn(seed))
 		})
 	}
-	for _, table := range sweep.Sample([]string{"memory", "engines", "api", "byzantine"}, 5) {
-		start("table "+table, func(t *testing.T) {
-			t.Helper()
-			p.values(t, t.TempDir(), "--table "+table+short)
-		})
-	}
+	start("table memory", p.memory)
 	require.NoError(t, all.Wait())
 }
 

@@ -89,6 +89,12 @@ func (p programs) seasons(t *testing.T) {
 	}
 }
 
+// memory checks the values of a table that keeps no repetitions.
+func (p programs) memory(t *testing.T) {
+	t.Helper()
+	p.values(t, t.TempDir(), "--table memory"+short)
+}
+
 // repetitionsOf reads the journal of a table.
 func repetitionsOf(t *testing.T, journal string) (all []bench.Repetition) {
 	t.Helper()
