@@ -46,8 +46,16 @@ func TestEqualCountsAreATie(t *testing.T) {
 		return Report{Points: []Point{point("multi", 960, 3.001), other}}.summary()
 	}
 	require.Contains(t, summary(point("paxos", 960, 3.002)), "chance can explain that")
+	single := point("multi", 1, 0.1).over(point("paxos", 1, 0.14), perSecondOf)
+	require.InDelta(t, 1.4, single.Estimate, 1e-9, "a tie leaves the ratio as it was measured")
 	require.Contains(t, summary(point("paxos", 960, 6)), "beyond chance")
 	require.Contains(t, summary(point("paxos", 480, 3.001)), "beyond chance")
+}
+
+func TestNoWarmUpIsExtendedInVain(t *testing.T) {
+	require.True(t, Setting{Window: 16, Rate: 1}.fillsWindowWithin(30*time.Second))
+	require.True(t, Setting{Window: 4096, Outstanding: 1}.fillsWindowWithin(30*time.Second))
+	require.False(t, Setting{Window: 1024, Rate: 20}.fillsWindowWithin(30*time.Second))
 }
 
 func TestTheClientOfAFaultIsBesideTheLastProcess(t *testing.T) {

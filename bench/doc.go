@@ -32,7 +32,8 @@
 //	                next when one is delivered there; an open loop sends each message when it is due, or
 //	                as soon after that as there is room
 //	B2 Honest tail  each broadcaster is measured for one whole broadcast, however short Duration is,
-//	                so a cluster that hangs shows in the figures; in an open loop latencies count from
+//	                so a cluster that hangs shows in the figures; a rate counts the whole time, and a
+//	                message in flight at the end has its latency; in an open loop latencies count from
 //	                when a message was due, and messages that were due and never sent count too
 //	B3 Checked      every correct learner applied each message of the run once, unaltered,
 //	                and in the same order as every other process; Paxon keeps the order of each
@@ -56,7 +57,7 @@
 // Their tests:
 //
 //	B1   TestClosedLoop, TestOpenLoop
-//	B2   TestWholeBroadcast, TestOpenLoop, TestLate
+//	B2   TestWholeBroadcast, TestOpenLoop, TestLate, TestAStallAtTheEndIsMeasured
 //	B3   TestSequence, TestSequenceOutOfOrder, TestSequenceWithRepeats, TestCompare
 //	B4   TestRun has limits for each point; run.once has the order
 //	B5   TestRunCurves: a message of an earlier repetition would violate B3; TestOrder

@@ -30,15 +30,22 @@ func (c *cluster) warmUp(ctx context.Context, least time.Duration) (w warmed, er
 	if !c.run.variant(c.setting).Permission {
 		return w, nil
 	}
+	extends := c.run.ExtendWarmUp && c.setting.fillsWindowWithin(least+mostExtension)
 	for begun := time.Now(); ; w.extension = time.Since(begun) {
 		w.early, err = c.inFirstWindow(ctx)
-		if err != nil || !w.early || !c.run.ExtendWarmUp || w.extension >= mostExtension {
+		if err != nil || !w.early || !extends || w.extension >= mostExtension {
 			return w, err
 		}
 		if err := wait.For(ctx, extensionStep); err != nil {
 			return w, err
 		}
 	}
+}
+
+// fillsWindowWithin reports whether the load may pass a window of instances in a time. An instance needs a
+// message, so an open loop cannot pass it before so many are due.
+func (s Setting) fillsWindowWithin(d time.Duration) bool {
+	return s.Rate == 0 || s.Rate*d.Seconds() > float64(s.Window)
 }
 
 // inFirstWindow reports whether no member has applied an instance beyond the first window.
@@ -55,9 +62,9 @@ func (r Report) earlyWarmUps() (all []string) {
 		if !slices.ContainsFunc(p.Repetitions, func(r Repetition) bool { return r.InFirstWindow }) {
 			continue
 		}
-		name := strings.Join(varying.values(p.Setting), " ")
-		if name == "" {
-			name = p.Variant
+		name := p.Variant
+		if values := varying.values(p.Setting); len(values) > 0 {
+			name = fmt.Sprintf("the row %q", strings.Join(values, " "))
 		}
 		all = append(all, fmt.Sprintf("warning: the warm-up of %s ended within the first %d instances, "+
 			"which need both phases: give a longer --warm-up", name, p.Window))
