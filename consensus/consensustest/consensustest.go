@@ -71,15 +71,18 @@ func RunOver(
 
 // Check is Run for use outside of go test. The error joins a *conformance.Failure for each property
 // that does not hold in a layer. It is nil if all hold. The registers Ours need stable
-// storage if processes recover.
+// storage if processes recover. If Assumptions.Within decides without consensus, tolerates liars or has
+// shared rows, nothing runs, and the error gives the reason.
 func Check(f Factory, a conformance.Assumptions) error { return CheckOver(f, below(a), a) }
 
 // CheckOver is Check over other registers.
 func CheckOver(
 	f Factory, registers registertest.Factory, a conformance.Assumptions,
 ) error {
-	if a.Within != nil && !scope.Uses(*a.Within, scope.Consensus) {
-		return scope.Unused(*a.Within, scope.Consensus)
+	if a.Within != nil {
+		if err := scope.Alone(*a.Within, scope.Consensus); err != nil {
+			return err
+		}
 	}
 	return stage.Check(subject(f, registers), a)
 }

@@ -53,6 +53,21 @@ func Unused(v seasons.Variant, p Part) error {
 		"the broadcast", v.Name, p)
 }
 
+// Alone returns nil if the registers or the consensus of a variant can be checked without the parts above
+// them. Otherwise the error gives the reason.
+func Alone(v seasons.Variant, p Part) error {
+	const instead = "expected a check of the broadcast"
+	switch {
+	case v.Liars != nil:
+		return fmt.Errorf("%s cannot run its %s alone: its rounds are views, and its values are signed "+
+			"batches, so it needs all other parts: %s", v.Name, p, instead)
+	case v.Rows && Uses(v, p):
+		return fmt.Errorf("%s cannot run its %s alone: it has no registers, and needs the shared rows of "+
+			"whole processes: %s", v.Name, p, instead)
+	}
+	return Unused(v, p)
+}
+
 // Changed lists the parts that a variant uses, and in which it differs from plain Paxos.
 func Changed(v seasons.Variant) []Part {
 	plain := seasons.Paxos()

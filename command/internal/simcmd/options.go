@@ -58,15 +58,15 @@ func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag
 // broken says whether the variant is one that is broken on purpose.
 func (o *Options) broken() bool { return strings.HasPrefix(o.Variant, flawed.Prefix) }
 
-// alone says whether the registers or consensus run without the other parts.
-func (o *Options) alone() bool {
-	return o.Part == string(sim.OfRegister) || o.Part == string(sim.OfConsensus)
-}
-
-// unused returns an error if the part that runs alone has no say in a variant.
-func (o *Options) unused(v seasons.Variant) error {
-	parts := map[sim.Part]scope.Part{sim.OfRegister: scope.Registers, sim.OfConsensus: scope.Consensus}
-	return scope.Unused(v, parts[sim.Part(o.Part)])
+// refusal returns an error if --part names a part that a variant cannot run alone.
+func (o *Options) refusal(v seasons.Variant) error {
+	switch o.Part {
+	case string(sim.OfRegister):
+		return scope.Alone(v, scope.Registers)
+	case string(sim.OfConsensus):
+		return scope.Alone(v, scope.Consensus)
+	}
+	return nil
 }
 
 // brokenMachine is the broken replica that the variant names, nil if it names none.
@@ -107,8 +107,7 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	}
 	var kinds []simulate.Kind
 	for _, v := range variants {
-		alone := v.Liars != nil && o.alone() || o.unused(v) != nil
-		if o.Variant == cli.Everything && (alone || o.Joins && v.Fixed != "") {
+		if o.Variant == cli.Everything && (o.refusal(v) != nil || o.Joins && v.Fixed != "") {
 			continue
 		}
 		if err := codable.Check(v); err != nil {
@@ -359,25 +358,14 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Config) ([]simulate.Kind, 
 		}
 		return []simulate.Kind{simulate.Machine(c, change)}, nil
 	}
-	if v.Liars != nil && o.alone() {
-		return nil, cli.Usagef("--part %s with --variant %s: its rounds are views, and its values are "+
-			"signed batches, so it needs all other parts: expected --part tob", o.Part, v.Name)
-	}
-	if v.Liars != nil && (o.Part == cli.Everything || o.Part == string(sim.OfBroadcast)) {
-		return []simulate.Kind{simulate.Broadcast(c)}, nil
-	}
-	if v.Rows && o.alone() {
-		return nil, cli.Usagef("--part %q of %s, which has no registers: expected tob or machine",
-			o.Part, v.Name)
-	}
-	if err := o.unused(v); err != nil {
-		return nil, cli.Usagef("--part %s: %w", o.Part, err)
+	if err := o.refusal(v); err != nil {
+		return nil, cli.Usagef("--part %s: %w, with --part tob", o.Part, err)
 	}
 	all := []simulate.Kind{simulate.Broadcast(c)}
-	if scope.Uses(v, scope.Consensus) && !v.Rows {
+	if scope.Alone(v, scope.Consensus) == nil {
 		all = append(all, simulate.Consensus(v, c.Processes, c.Disks))
 	}
-	if scope.Uses(v, scope.Registers) {
+	if scope.Alone(v, scope.Registers) == nil {
 		all = append(all, simulate.Registers(v, c.Processes, c.Disks))
 	}
 	if o.Part == cli.Everything {
