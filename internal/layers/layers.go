@@ -13,7 +13,8 @@ import (
 func all() []string {
 	return []string{
 		conformance.Script, conformance.Exhaustive, conformance.Seeds, conformance.Attempts,
-		conformance.Persistence, conformance.Hygiene, conformance.Progress, "long", "outputs",
+		conformance.Branches, conformance.Persistence, conformance.Hygiene, conformance.Progress,
+		"long", "outputs",
 	}
 }
 

@@ -12,6 +12,8 @@
 // between them, and ends with attempts that look for lost promises and votes (attempts.go). Its messages
 // travel in lockstep (hops.go).
 //
+// The runs of the layer Branches build on each other. The comment in branches.go explains how.
+//
 // The links behave as those of package retransmit do for a part:
 //
 //   - An s-sent message arrives, unless one of the two processes crashes or the message is cancelled.

@@ -46,14 +46,6 @@ func (s *story) Disk(p process.ID) time.Duration {
 	return quickPut
 }
 
-// Survives is chooser.
-func (s *story) Survives(_ process.ID, underWay int) int {
-	if s.happens(evenly) {
-		return 0
-	}
-	return s.random.IntN(underWay + 1)
-}
-
 // travel plays the hops of an episode.
 func (s *story) travel(c circle, most int) {
 	isNew := func(m *message) bool { return m.hop == 0 }
