@@ -253,8 +253,11 @@ func (h *hashicorpMember) Resign(context.Context) error {
 	}
 	// The library gives up after an election time-out, with an error that has no type. A server stops all the
 	// same, and the gap shows it.
-	_ = h.raft.LeadershipTransfer().Error()
-	return nil
+	err := h.raft.LeadershipTransfer().Error()
+	if err != nil && err.Error() == "leadership transfer timeout" {
+		return nil
+	}
+	return err
 }
 
 // Submit implements Member.
