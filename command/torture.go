@@ -35,7 +35,9 @@ Kinds of fault:
              shown before
   damage     like restart, with a damaged file in the storage; the process goes on
              without any loss, or refuses to start and names its storage, until the
-             file is put back
+             file is put back; a start does not read the old history, so a broadcast
+             gets a file back at once if "paxon check --dir" names it, and rebuilds a
+             damaged index
   edit       like restart, with another cluster, variant or list of peers; the process
              must refuse to start
   full       the disk of a process is full for a time (Linux only)
@@ -92,7 +94,8 @@ find long values in open instances. Only --bandwidth then limits the links.
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,
 and read. Small limits make snapshots, truncations and installs frequent, and
-the table counts them. Two more faults occur, at one replica at a time:
+the table counts them. Two more faults occur, at one replica at a time, and only
+if another replica has the state:
 
   empty      like restart, without the state of the machine
   image      like restart, with a damaged snapshot; the process must start
@@ -108,6 +111,9 @@ A failure names its property:
 --network namespaces gives each process a network namespace, where packets
 vanish instead of connections. It needs Linux with the tools ip and nsenter, and
 root or the right to create namespaces. It has no delays and no bandwidth.
+
+A line NOT COVERED below the table names a variant whose clients met no fault,
+or whose replicas had no check of SM5. The verdict then points to that line.
 
 After a failure the directory of the history is kept, and its path printed:
 failure.txt, history.ndjson (for "paxon history check"), history.html (a

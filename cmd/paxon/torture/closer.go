@@ -8,14 +8,20 @@ import (
 
 	"paxon/cmd/paxon/torture/journal"
 	"paxon/history/journals"
+	"paxon/seasons"
 )
 
-// The storage of a replica must shrink to storageBytes, and entryBytes for each entry of its journal (SM5).
-// That is room for some segments of the log and three images.
 const (
-	storageBytes = 6 << 20
-	entryBytes   = 100
+	storageBytes = 6 << 20 // Room for some segments of the log and three images.
+	entryBytes   = 100     // Room for one entry of the journal in those images.
 )
+
+// mostStored is the size to which the storage of a replica must shrink during a flood (SM5). A variant may
+// keep Limits.Ahead batches below its checkpoint, for peers that lag. Each batch of a flood has one command.
+func mostStored(entries int64) int64 {
+	lagging := int64(seasons.DefaultOptions().Limits.Ahead) * largePayload
+	return storageBytes + lagging + entryBytes*entries
+}
 
 // closer is the client of the phase without faults. All its calls must be answered.
 type closer struct {
@@ -118,7 +124,7 @@ func (c *closer) absence(ctx context.Context, alive []*member) error {
 
 // flood sends more bytes than a storage may keep. Then each replica must shrink, while commands go on.
 func (c *closer) flood(ctx context.Context, at []*member) error {
-	most := storageBytes + entryBytes*int64(c.last.State.Length)
+	most := mostStored(int64(c.last.State.Length))
 	for sent := int64(0); sent <= most; sent += largePayload * int64(len(at)) {
 		if err := c.demand(ctx, at, largePayload, journals.Do, journals.View); err != nil {
 			return err

@@ -34,6 +34,10 @@
 //	                  kept up; with the default variant it also has each delivery before a durable vote
 //	TT14 Faithful     what that backup calls decided is the order of the old cluster; no message comes twice
 //
+// A start does not read the old history, so a broadcast could not show it after Damage (TT3). The round thus
+// checks the directory before the start, as "paxon check --dir" does, and puts back a file that the check
+// names. A damaged index is rebuilt by the manual's step. All other damage stays, as does that of a machine.
+//
 // Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again
 // after it. So a backup has all that a client has seen.
 //
@@ -55,8 +59,8 @@
 // faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4. The
 // round judges one more property, if the variant can do without a replica:
 //
-//	SM5 Alone  one replica stays down while the others apply more than 6 MiB of commands; the directory of
-//	           each must then shrink to less than it has applied meanwhile
+//	SM5 Alone  one replica stays down while the others apply more than 10 MiB of commands; the directory
+//	           of each must then shrink to less than it has applied meanwhile
 //
 // The shared disks of Summer are outside of these directories, and are not measured.
 package torture

@@ -28,7 +28,8 @@ const (
 	// Restart stops a process with SIGTERM and starts it again.
 	Restart Kind = "restart"
 	// Damage is a Restart with a damaged file in the storage of the process. The process either goes on
-	// without any loss, or refuses to start until the file is put back.
+	// without any loss, or refuses to start until the file is put back. Damage to the old history of a
+	// broadcast is mended before the start.
 	Damage Kind = "damage"
 	// Edit is a Restart with another cluster, variant or list of peers in the configuration. The process
 	// must refuse to start until the configuration is put back.

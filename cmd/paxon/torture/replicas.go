@@ -101,7 +101,7 @@ func (r *replicas) watch(ctx context.Context, m *member) error {
 // room is small, like the files of package journal.
 func (*replicas) room() uint64 { return mostRoom / 8 }
 
-// spoil lets one replica at a time lose its state, if there is another one.
+// spoil lets one replica at a time lose its state, if there may be another one: see copied.
 func (r *replicas) spoil(m *member, fault func() error) error {
 	r.known.Lock()
 	free := r.spoiled == nil && len(r.keepers) > 1 && r.Variant.Roles.Keeps(m.id)
@@ -119,10 +119,11 @@ func (r *replicas) spoil(m *member, fault func() error) error {
 	return err
 }
 
-// copied reports whether another replica has all that a stopped one has. With auxiliaries, the stopped one
-// may have been the only member. A read at another replica shows that it was not.
+// copied reports whether another replica has all that a stopped one has. With auxiliaries or a single
+// founder, the stopped one may have been the only member. A read at another replica shows that it was not.
 func (r *replicas) copied(stopped *member) bool {
-	return !r.Variant.Roles.Assisted() || slices.ContainsFunc(r.keepers, func(m *member) bool {
+	mayBeAlone := r.Variant.Roles.Assisted() || r.Processes == 1
+	return !mayBeAlone || slices.ContainsFunc(r.keepers, func(m *member) bool {
 		if m == stopped {
 			return false
 		}

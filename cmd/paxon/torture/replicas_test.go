@@ -90,18 +90,35 @@ func TestMachineSilent(t *testing.T) {
 	require.ErrorContains(t, err, "p1 had not answered a call of do")
 }
 
-func TestMachineGrows(t *testing.T) {
-	config := flawed(t, "", nil)
+// storing is a round without faults whose replicas keep so many bytes after each number of commands.
+func storing(t *testing.T, bytes func(commands int64) int64) Config {
+	t.Helper()
+	var log string
+	config := flawed(t, journals.Do, func(r *journal.Reply) {
+		if err := os.Truncate(log, bytes(int64(r.State.Length))); err != nil {
+			t.Error(err)
+		}
+	})
+	config.Settle, config.Patience = time.Nanosecond, time.Minute
+	log = filepath.Join(config.Files(1).Storage, "log")
+	require.NoError(t, os.WriteFile(log, nil, 0o644))
+	return config
+}
+
+func TestALogWithoutABoundBreaksSM5(t *testing.T) {
+	config := storing(t, func(commands int64) int64 { return commands * largePayload })
+	_, err := MachineRound(t.Context(), config)
+	require.ErrorContains(t, err, "SM5 Alone")
+}
+
+// Raft keeps such batches, for followers that lag.
+func TestBatchesBelowTheCheckpointKeepSM5(t *testing.T) {
+	kept := int64(seasons.DefaultOptions().Limits.Ahead)
+	bounded := func(commands int64) int64 { return storageBytes + min(commands, kept)*largePayload }
+	config := storing(t, bounded)
 	report, err := MachineRound(t.Context(), config)
 	require.NoError(t, err)
 	require.Equal(t, 1, report.Events.Absences)
-
-	config = flawed(t, "", nil)
-	config.Settle, config.Patience = time.Nanosecond, time.Minute
-	log := filepath.Join(config.Files(1).Storage, "log")
-	require.NoError(t, os.WriteFile(log, make([]byte, storageBytes+largePayload), 0o644))
-	_, err = MachineRound(t.Context(), config)
-	require.ErrorContains(t, err, "SM5 Alone")
 }
 
 // TestOneSpoiled wants no second loss of state before the first replica has answered a new read.
@@ -126,6 +143,22 @@ func TestAMainProcessIsSpoiled(t *testing.T) {
 	r := &replicas{round: newRound(Config{Variant: v}), keepers: []*member{{id: 1}, {id: 3}}}
 	require.ErrorIs(t, r.spoil(r.keepers[0], func() error { return io.EOF }), io.EOF)
 	require.False(t, r.copied(r.keepers[0]), "p3 does not run")
+}
+
+// A spare that was never added is no second replica.
+func TestTheOnlyReplicaKeepsItsState(t *testing.T) {
+	config := flawed(t, "", nil)
+	config.Processes, config.Spares = 1, 2
+	images := config.Files(1).images()
+	require.NoError(t, os.Mkdir(images, 0o755))
+	r := &replicas{round: newRound(config)}
+	r.work = r
+	defer r.close()
+	require.NoError(t, r.startAll(t.Context(), func(error) {}))
+	r.clients()
+	require.NoError(t, r.hit(t.Context(), t.Context(), r.members[0], fault{kind: Empty}))
+	require.DirExists(t, images)
+	require.Equal(t, map[Kind]int{Restart: 1}, r.faults)
 }
 
 func TestMachineFiles(t *testing.T) {

@@ -112,7 +112,7 @@ func TestFiles(t *testing.T) {
 	dir := t.TempDir()
 	files := Files{Storage: filepath.Join(dir, "1"), Config: filepath.Join(dir, "1.yaml")}
 	require.NoError(t, os.MkdirAll(filepath.Join(files.Storage, "log"), 0o755))
-	_, _, err := files.damage(rand.New(rand.NewPCG(1, 0)))
+	_, err := files.damage(rand.New(rand.NewPCG(1, 0)))
 	require.ErrorIs(t, err, errNoFiles)
 	segment := filepath.Join(files.Storage, "log", "1.seg")
 	whole := bytes.Repeat([]byte("x"), 3*nearBeginning)
@@ -121,18 +121,19 @@ func TestFiles(t *testing.T) {
 	damages, edits := map[string]bool{}, map[string]bool{}
 	for seed := range uint64(40) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		change, restore, err := files.damage(random)
+		damaged, err := files.damage(random)
 		require.NoError(t, err)
+		change := damaged.String()
 		require.Contains(t, change, segment)
 		now, err := os.ReadFile(segment)
 		require.True(t, err != nil || !bytes.Equal(now, whole), change)
-		require.NoError(t, restore())
+		require.NoError(t, damaged.putBack())
 		now, err = os.ReadFile(segment)
 		require.NoError(t, err)
 		require.Equal(t, whole, now)
 		damages[strings.Fields(change)[1]] = true
 
-		change, restore, err = files.edit(random, 1)
+		change, restore, err := files.edit(random, 1)
 		require.NoError(t, err)
 		now, err = os.ReadFile(files.Config)
 		require.NoError(t, err)

@@ -147,8 +147,11 @@ type round struct {
 
 // Round runs a new cluster under faults, ends the faults, and checks the history. The error is the cause of
 // ctx, or it joins a *ViolationError with a *SettleError, a *cluster.DiedError or an error of package
-// client. The report has what is known until then, also with an error.
+// client. The report has what is known until then, also with an error. A round without clients is refused.
 func Round(ctx context.Context, config Config) (Report, error) {
+	if config.Clients < 1 {
+		return Report{}, fmt.Errorf("%d clients would check nothing: expected at least 1", config.Clients)
+	}
 	r := newRound(config)
 	return r.judge(ctx, &broadcasts{round: r})
 }

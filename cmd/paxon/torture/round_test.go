@@ -256,6 +256,13 @@ func TestUndecided(t *testing.T) {
 	require.ErrorContains(t, err, "undecided")
 }
 
+func TestARoundWithoutClientsIsRefused(t *testing.T) {
+	config := newFake(t).config()
+	config.Clients = 0
+	_, err := Round(t.Context(), config)
+	require.ErrorContains(t, err, "0 clients would check nothing")
+}
+
 func TestDied(t *testing.T) {
 	f := newFake(t)
 	config := f.config()
