@@ -204,20 +204,15 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 		if err := v.Dropped(); err != nil {
 			panic(err) // The run reports it as a violation.
 		}
-		var p *seasons.Process
 		offer, o := listed.enforce(h.Offer()), h.Options(o)
 		offer.Witness = m.WatchFacts(h.id)
 		if m.edits != nil {
 			m.edits.offer(h, &offer, o.Limits)
 		}
-		offer.LeaderChanged = func() {
-			if p != nil && m.world.Trace != nil {
-				now, _ := p.Leader()
-				m.world.Trace.Event(m.world.now, TraceEvent{Event: "leader", Process: h.id, To: now})
-			}
-		}
+		offer.LeaderChanged = func() {} // An Ω of one's own may call its hook unchecked.
 		if h.lying == nil {
-			p = watched.Build(offer, o)
+			p := watched.Build(offer, o)
+			h.output.of = p
 			if *m.built == nil || m.lacks != "" {
 				*m.built = append(*m.built, p)
 			}
@@ -225,7 +220,7 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 			return p
 		}
 		actor := h.lying.build(h, watched, v, offer, o)
-		p, _ = actor.(*seasons.Process)
+		h.output.of, _ = actor.(*seasons.Process)
 		return actor
 	}
 }

@@ -115,13 +115,11 @@ func (s *Session) steered(v seasons.Variant) seasons.Variant {
 	w.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
-		if s.schedule.Level != "" {
-			hooks.Changed = func() {} // The election below tells the trace.
-		}
 		h.Clock = process.KeepTime(named(h, "omega").Clock, h.Clock)
 		return v.Omega(h, net, c, hooks)
 	}
 	w.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
+		s.world.electsByHand = s.schedule.Level != ""
 		return &election{part: v.Leader(named(h, "leader"), o), session: s, self: h.Net.Self()}
 	}
 	w.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {

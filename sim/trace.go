@@ -55,7 +55,7 @@ func (t *Trace) Err() error { return t.err }
 //	fact                     Process, Text: see process.Fact; a line of seasons.Host.Log follows "logs "
 //	deliver                  Process, Instance, Text
 //	invoke, return           Process, Instance, Text
-//	leader                   Process, To (0 for none)
+//	leader                   Process, To (0 for none): the output of its leader election has changed
 //	failover                 Process, Text: its setting, after a start (timeout, hints, doubt)
 //	hint                     Process, To: the process that may have crashed
 //	resign, pause, resume    Process

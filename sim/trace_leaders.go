@@ -1,0 +1,30 @@
+package sim
+
+import (
+	"paxon/process"
+	"paxon/seasons"
+)
+
+// electionOutput follows the leader election of one incarnation. An election has no indication, and its
+// output may change while that of Ω does not. So the host asks it before and after each turn.
+type electionOutput struct {
+	of     *seasons.Process // It is nil unless a Monitor has built the process.
+	traced process.ID       // The leader that the trace has named last, 0 for none.
+}
+
+// traceLeader writes an event "leader" if the output of the process's election has changed.
+func (h *Host) traceLeader() {
+	w := h.world
+	if w.Trace == nil || w.electsByHand || h.output.of == nil || !h.up {
+		return
+	}
+	now, elected := h.output.of.Leader()
+	if !elected {
+		now = 0
+	}
+	if now == h.output.traced {
+		return
+	}
+	h.output.traced = now
+	w.Trace.Event(w.now, TraceEvent{Event: "leader", Process: h.id, To: now})
+}
