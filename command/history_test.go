@@ -44,6 +44,7 @@ func TestHistoryFails(t *testing.T) {
 		{forked, "check -", 1, "violation: 2 messages", "violation of total order broadcast: "},
 		{goodHistory, "check --timeout 1ns -", 1, "undecided: 2 messages", "undecided after 1ns: expected"},
 		{goodHistory, "check --timeout 0s -", 2, "", "expected above 0"},
+		{"", "check -", 1, "", "- has no operation, so nothing was checked"},
 		{"{", "check -", 1, "", "-: line 1: "},
 		{"{", "from-trace -", 1, "", "-: line 1: "},
 		{"", "check", 2, "", "0 files: expected one"},

@@ -125,3 +125,19 @@ func TestSimRepeatsTheUsualRun(t *testing.T) {
 		require.True(t, bytes.Equal(printed, usual.Bytes()), "seed %d", seed)
 	}
 }
+
+func TestSimSaysThatNothingWasDelivered(t *testing.T) {
+	const caveat = "no message was delivered, so no order was checked"
+	_, out, _ := simulated(t, "--broadcasts", "0")
+	require.Contains(t, out, caveat)
+	_, out, _ = simulated(t)
+	require.NotContains(t, out, caveat)
+	_, out, _ = simulated(t, "--part", "machine", "--broadcasts", "0")
+	require.Contains(t, out, "but no client sent a command")
+}
+
+func TestExploreRefusesAPropertyOfAPartThatDoesNotRun(t *testing.T) {
+	status, _, problems := explored(t.Context(), t, "--part", "consensus", "-n", "2", "--property", "TO1")
+	require.Equal(t, 1, status)
+	require.Contains(t, problems, "so it has checked nothing")
+}

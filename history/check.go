@@ -60,6 +60,7 @@ type Result struct {
 // Check searches for an order of the operations that total order broadcast allows. A history that it cannot
 // decide within the timeout is Undecided; 0 is no limit. The error is an *OperationError for an operation
 // that no process could have answered so. A correct history takes memory in proportion to its length.
+// An empty history is OK: Result.Counts tells a caller how much was checked.
 func Check(history []Operation, timeout time.Duration) (Result, error) {
 	p, err := newPlan(history)
 	if err != nil {

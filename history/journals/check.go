@@ -52,7 +52,7 @@ func newJudge(h History) judge {
 }
 
 // Check judges a history. The reason of a violation begins with the name of the property. The timeout limits
-// the search for SM3; 0 is no limit.
+// the search for SM3; 0 is no limit. An empty history is OK: Result.Counts tells how much was checked.
 func Check(h History, timeout time.Duration) history.Result {
 	j := newJudge(h)
 	r := history.Result{Verdict: history.Violation, Counts: j.counts()}

@@ -180,6 +180,7 @@ func model(budget *int) porcupine.Model {
 // Check says why no order of the operations of one key agrees with all answers, "" if one does. Decided is
 // false if that took more steps than the budget allows. The budget also limits the memory: each step keeps up
 // to one bit for each operation. The answers do not fix the state of a key, so the history is checked whole.
+// An empty history has an order, so the caller must demand operations.
 func Check(history []Operation, budget int) (reason string, decided bool) {
 	steps := make([]porcupine.Operation, len(history))
 	for i := range history {

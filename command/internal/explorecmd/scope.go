@@ -114,7 +114,10 @@ func printScope(w io.Writer, searches []*Options) error {
 		verdict.Variant = seasons.Paxos()
 	}
 	if only := searches[0].Property; only != "" {
-		also := []string{explore.NoPanic, sim.Termination} // They have no check of their own.
+		also := []string{explore.NoPanic} // These have no check of their own.
+		if slices.Contains(verdict.Ran, scope.Broadcast) {
+			also = append(also, sim.Termination)
+		}
 		if len(verdict.Checked) == 0 && !slices.Contains(also, only) {
 			return fmt.Errorf("this search never came to a check of %s, so it has checked nothing: expected "+
 				"another --part or wider bounds; without --property, the verdict lists what is checked", only)

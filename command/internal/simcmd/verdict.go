@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"paxon/command/internal/cli"
+	"paxon/sim"
 )
 
 // verdict describes the runs of some kinds, of which all has those that have begun.
@@ -20,6 +21,7 @@ func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 		Success: "passed: the checked properties held in " + cli.Counted(runs, "random run"),
 		Done:    fmt.Sprintf("%d of %.0f runs", runs, float64(o.Seeds)*float64(kinds)),
 	}
+	v.Success += o.idleness(all)
 	if len(fallen) > 0 {
 		first := fallen[0].violation
 		v.Failure = fmt.Sprintf("%s breaks in seed %d of %s",
@@ -29,4 +31,22 @@ func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 		v.Failure += fmt.Sprintf("; %d rows have failed", len(fallen))
 	}
 	return v
+}
+
+// noOrder continues the success of runs that have delivered nothing.
+const noOrder = ", but no message was delivered, so no order was checked"
+
+// idleness continues the success of runs that had nothing to order. It is empty for other runs.
+func (o *Options) idleness(all []hunted) string {
+	for _, h := range all {
+		switch {
+		case h.Part == sim.OfMachine && o.Broadcasts == 0:
+			return ", but no client sent a command, because --broadcasts is 0"
+		case h.Part == sim.OfBroadcast && h.Delivered == 0 && len(all) == 1:
+			return noOrder
+		case h.Part == sim.OfBroadcast && h.Delivered == 0:
+			return noOrder + " for " + h.what()
+		}
+	}
+	return ""
 }
