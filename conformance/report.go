@@ -2,6 +2,7 @@ package conformance
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -19,6 +20,7 @@ type Report struct {
 	layer       string // That was begun last.
 	tried       int    // Runs of the layer.
 	over        bool   // The layer has found one of Assumptions.Until, or messages that multiply.
+	ran         bool   // Some layer has done a run.
 	logged
 }
 
@@ -32,7 +34,17 @@ func NewReport(a Assumptions) *Report { return &Report{assumptions: a} }
 func (r *Report) Begin(layer string) bool {
 	r.layer, r.tried, r.over = layer, 0, false
 	r.logged = logged{}
-	return r.assumptions.Does(layer)
+	does := r.assumptions.Does(layer) && r.badBudget() == nil
+	if does && !common(layer) { // A layer of one's own need not count its runs.
+		r.ran = true
+	}
+	return does
+}
+
+// common says whether a layer is one of this package.
+func common(layer string) bool {
+	all := []string{Script, Exhaustive, Seeds, Attempts, Branches, Persistence, Hygiene}
+	return slices.Contains(all, layer)
 }
 
 // Over says whether the layer begun last need not go on.
@@ -41,6 +53,7 @@ func (r *Report) Over() bool { return r.over }
 // Tried counts runs of a layer for which Add is not called.
 func (r *Report) Tried(runs int) {
 	r.tried += runs
+	r.ran = true
 	if r.assumptions.Tried != nil && r.layer != "" {
 		r.assumptions.Tried(r.layer, runs)
 	}
@@ -104,7 +117,8 @@ func (r *Report) Note(text string) {
 	}
 }
 
-// Tell makes each failure an error of a test, which *testing.T is. It logs the notes if the test has Log.
+// Tell makes each error that Err joins an error of a test, which *testing.T is. It logs the notes if the test
+// has Log.
 func (r *Report) Tell(t interface {
 	Helper()
 	Error(args ...any)
@@ -116,16 +130,40 @@ func (r *Report) Tell(t interface {
 			l.Log(note)
 		}
 	}
-	for _, f := range r.failures {
-		t.Error(f)
+	for _, err := range r.all() {
+		t.Error(err)
 	}
 }
 
-// Err joins all failures; it is nil if there are none.
-func (r *Report) Err() error {
+// Err joins all failures. It is nil if there are none, unless the assumptions left the suite nothing to
+// check. That error is no *Failure, because it says nothing about the part.
+func (r *Report) Err() error { return errors.Join(r.all()...) }
+
+// all lists the failures, or else the reason why the suite has checked nothing.
+func (r *Report) all() []error {
 	var all []error
 	for _, f := range r.failures {
 		all = append(all, f)
 	}
-	return errors.Join(all...)
+	if len(all) > 0 {
+		return all
+	}
+	if err := r.badBudget(); err != nil {
+		return []error{err}
+	}
+	if layers := r.assumptions.Layers; len(layers) > 0 && !r.ran {
+		return []error{fmt.Errorf("the suite has checked nothing: it has no run in the layers %q under "+
+			"these assumptions: expected one of its own layers in Assumptions.Layers, or none for all", layers)}
+	}
+	return nil
+}
+
+// badBudget returns an error if a number of runs is negative. No layer begins then.
+func (r *Report) badBudget() error {
+	a := r.assumptions
+	if a.Seeds >= 0 && a.Schedules >= 0 {
+		return nil
+	}
+	return fmt.Errorf("the suite has checked nothing: Assumptions has %d Seeds and %d Schedules: expected "+
+		"more than 0, or 0 for the default", a.Seeds, a.Schedules)
 }

@@ -9,8 +9,8 @@ import (
 	"paxon/sim"
 )
 
-// Twice does the run of a seed twice. If the traces differ, it returns a failure of the property, in the
-// layer Hygiene; otherwise nil.
+// Twice does the run of a seed twice. If the traces differ, or have no event to compare, it returns a
+// failure of the property, in the layer Hygiene; otherwise nil.
 func Twice(property string, seed uint64, run func(seed uint64, trace *sim.Trace)) *Failure {
 	var traces [2][]sim.TraceEvent
 	for i := range traces {
@@ -21,11 +21,14 @@ func Twice(property string, seed uint64, run func(seed uint64, trace *sim.Trace)
 			}
 		}))
 	}
-	if slices.Equal(traces[0], traces[1]) {
+	f := &Failure{Property: property, Layer: Hygiene, Replay: fmt.Sprintf("seed %d", seed)}
+	switch {
+	case !slices.Equal(traces[0], traces[1]):
+		f.Detail = "the traces of two runs differ"
+	case len(traces[0]) == 0:
+		f.Detail = "the traces have no event, so nothing was compared: expected a run that writes its trace"
+	default:
 		return nil
 	}
-	return &Failure{
-		Property: property, Layer: Hygiene, Replay: fmt.Sprintf("seed %d", seed),
-		Detail: "the traces of two runs differ",
-	}
+	return f
 }

@@ -79,7 +79,7 @@ func TestALayerThatNoSuiteHasIsAnError(t *testing.T) {
 		if name == "broadcast" {
 			lacking = leadertest.Outputs
 		}
-		assert.NoError(t, check(layer(lacking)), name)
+		assert.Empty(t, conformance.Failures(check(layer(lacking))), name)
 	}
 }
 

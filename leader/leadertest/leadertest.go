@@ -46,6 +46,12 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 	a.Needed = 0 // It is only for registers.
 	report := layers.NewReport(a)
 	below := a
+	below.Tried = func(layer string, more int) {
+		report.Tried(more) // No layer of this report has begun, so it does not call a.Tried.
+		if a.Tried != nil {
+			a.Tried(layer, more)
+		}
+	}
 	if slices.Contains(a.Until, Leadership) {
 		below.Until = append(slices.Clone(a.Until), omegatest.Leadership)
 	}

@@ -143,6 +143,13 @@ func TestCheckProgramNeedsNoTest(t *testing.T) {
 	require.ErrorContains(t, machinetest.CheckProgram(p), "no New")
 }
 
+func TestCheckProgramFailsWithoutCommands(t *testing.T) {
+	p := slips.Program("")
+	p.Seeds, p.Job = 2, nil
+	p.Command = func(*rand.Rand, *slips.Bank) []byte { return nil }
+	require.ErrorContains(t, machinetest.CheckProgram(p), "2 runs applied no command")
+}
+
 // ticking is a bank with the goroutine of a database. That ticks each minute, and outlives Close by a second.
 type ticking struct {
 	*slips.Bank

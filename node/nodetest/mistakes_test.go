@@ -62,6 +62,20 @@ func TestWhatAFailedTestSays(t *testing.T) {
 			run:    func(c *nodetest.Cluster) { c.AwaitDelivered(tob.Position{Instance: 9}) },
 			says:   []string{"p1 has not delivered 9/0: context deadline exceeded"},
 		},
+		"a leader of no process": {
+			run: func(c *nodetest.Cluster) {
+				c.Kill(1, 2, 3)
+				c.AwaitLeader()
+			},
+			says: []string{"no process runs, so none can lead"},
+		},
+		"a delivery at no process": {
+			run: func(c *nodetest.Cluster) {
+				c.Kill(1, 2, 3)
+				c.AwaitDelivered(tob.Position{Instance: 9})
+			},
+			says: []string{"no learner runs, so none has delivered 9/0"},
+		},
 		"a broadcast without a majority": {
 			config: hurried,
 			run: func(c *nodetest.Cluster) {

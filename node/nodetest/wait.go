@@ -22,6 +22,9 @@ const interval = time.Millisecond
 func (c *Cluster) AwaitLeader(ids ...process.ID) process.ID {
 	c.t.Helper()
 	ids = c.chosen(ids)
+	if len(ids) == 0 {
+		c.fatal(errors.New("no process runs, so none can lead: start some before"))
+	}
 	var leader process.ID
 	c.Eventually(func() error {
 		leader = 0
@@ -46,6 +49,7 @@ func (c *Cluster) AwaitDelivered(at tob.Position, ids ...process.ID) {
 	c.t.Helper()
 	ctx, cancel := c.patience()
 	defer cancel()
+	learners := 0
 	for _, id := range c.chosen(ids) {
 		n := c.Node(id)
 		err := n.Cursor(at).Wait(ctx)
@@ -58,6 +62,10 @@ func (c *Cluster) AwaitDelivered(at tob.Position, ids ...process.ID) {
 		if err != nil {
 			c.fatal(fmt.Errorf("%v has not delivered %v: %w", id, at, err))
 		}
+		learners++
+	}
+	if learners == 0 {
+		c.fatal(fmt.Errorf("no learner runs, so none has delivered %v: start one before", at))
 	}
 	c.settle()
 }

@@ -52,7 +52,7 @@ func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 func Check(f Factory, a conformance.Assumptions) error { return check(f, a, layers.NewReport).Err() }
 
 // Failures are those that Check joins, for suites that build on this one. Such a suite may have layers of its
-// own, so an unknown layer is no failure here.
+// own, so an unknown layer is no failure here. Assumptions.Tried tells it whether anything has run.
 func Failures(f Factory, a conformance.Assumptions) []*conformance.Failure {
 	return check(f, a, conformance.NewReport).Failures()
 }
