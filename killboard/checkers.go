@@ -29,7 +29,7 @@ func Columns() []string {
 func layers() []string {
 	return []string{
 		conformance.Script, conformance.Exhaustive, conformance.Seeds, conformance.Attempts,
-		conformance.Persistence, conformance.Hygiene, conformance.Progress,
+		conformance.Branches, conformance.Persistence, conformance.Hygiene, conformance.Progress,
 	}
 }
 
@@ -45,7 +45,7 @@ func checkers(oneByOne bool) []checker {
 	all := []checker{scripted}
 	for _, layer := range []string{
 		conformance.Script, conformance.Hygiene, conformance.Seeds, conformance.Persistence,
-		conformance.Attempts, conformance.Exhaustive,
+		conformance.Attempts, conformance.Branches, conformance.Exhaustive,
 	} {
 		all = append(all, func(e Entry, b Budget) []Verdict {
 			if !e.has(layer) {
@@ -104,7 +104,7 @@ func (e Entry) has(layer string) bool {
 	switch layer {
 	case conformance.Exhaustive:
 		return e.Part != Reads && e.Part != Machine // Their search is the checker Explore.
-	case conformance.Attempts:
+	case conformance.Attempts, conformance.Branches:
 		return alone && e.assumptions.Does(layer)
 	case conformance.Persistence:
 		a := e.assumptions

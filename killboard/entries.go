@@ -81,8 +81,8 @@ func (e Entry) ID() string { return e.Part + "/" + e.Name }
 func Entries() []Entry {
 	var all []Entry
 	for _, of := range []func() []Entry{
-		registers, consensuses, leaders, omegas, links, broadcasts, changes, compositions, reads, machines,
-		stores, programs, memberships, tables, byzantine,
+		registers, consensuses, coordinators, leaders, omegas, links, broadcasts, changes, compositions,
+		reads, machines, stores, programs, memberships, tables, byzantine,
 	} {
 		all = append(all, of()...)
 	}

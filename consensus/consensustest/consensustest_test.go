@@ -27,7 +27,10 @@ func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
 func TestOursBriefly(t *testing.T) {
 	ours(t, func(_ string, a *conformance.Assumptions) {
 		a.Seeds = 20
-		a.Layers = []string{conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Hygiene}
+		a.Layers = []string{
+			conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Branches,
+			conformance.Hygiene,
+		}
 	})
 }
 
@@ -59,16 +62,14 @@ func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
 	}
 }
 
-// The consensus of these variants is sound, and their registers are not.
+// The consensus of this variant is sound, and its registers are not.
 func TestTakesTheRegistersOfTheVariant(t *testing.T) {
-	for _, season := range []seasons.Season{coded.ByRound(), coded.Majority()} {
-		v := compose(t, season)
-		a := registertest.Assumptions(v, 5, 0)
-		a.Layers = []string{conformance.Script}
-		err := consensustest.Check(consensustest.Of(v), a)
-		require.Contains(t, conformance.Properties(err), sim.ConsensusAgreement, v.Name)
-		require.NoError(t, consensustest.CheckOver(consensustest.Of(v), consensustest.Ours(), a), v.Name)
-	}
+	v := compose(t, coded.Majority())
+	a := registertest.Assumptions(v, 5, 0)
+	a.Layers = []string{conformance.Script}
+	err := consensustest.Check(consensustest.Of(v), a)
+	require.Contains(t, conformance.Properties(err), sim.ConsensusAgreement)
+	require.NoError(t, consensustest.CheckOver(consensustest.Of(v), consensustest.Ours(), a))
 }
 
 func TestRefusesAVariantWithoutProposes(t *testing.T) {

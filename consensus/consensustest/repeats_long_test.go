@@ -23,17 +23,11 @@ func TestRepeatedValuesFindShortcuts(t *testing.T) {
 		"an aborted write of its own value decides", "no second read", "no second decision",
 	} {
 		a := conformance.CrashRecovery()
-		a.Layers = []string{conformance.Script}
+		a.Layers, a.Seeds = []string{conformance.Script, conformance.Branches}, 4000 // As the labs have.
+		a.Until = []string{sim.ConsensusAgreement}
 		err := consensustest.Check(shortcutting(mistake), a)
 		assert.Contains(t, conformance.Properties(err), sim.ConsensusAgreement, mistake)
 	}
-}
-
-func TestSomeWholeAttemptsRepeatValues(t *testing.T) {
-	a := conformance.CrashRecovery()
-	a.Layers, a.Until = []string{conformance.Attempts}, []string{sim.ConsensusAgreement}
-	err := consensustest.Check(shortcutting("no write of its own value"), a)
-	assert.Contains(t, conformance.Properties(err), sim.ConsensusAgreement)
 }
 
 func shortcutting(mistake string) consensustest.Factory {

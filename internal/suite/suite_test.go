@@ -99,7 +99,7 @@ func TestAPanicIsAFailureWithItsSeed(t *testing.T) {
 		layers := []string{conformance.Script, conformance.Exhaustive, conformance.Seeds}
 		switch name {
 		case "register", "consensus":
-			layers = append(layers, conformance.Attempts, conformance.Persistence)
+			layers = append(layers, conformance.Attempts, conformance.Branches, conformance.Persistence)
 		case "broadcast":
 			layers = append(layers, conformance.Persistence)
 		case "leader":
@@ -111,7 +111,7 @@ func TestAPanicIsAFailureWithItsSeed(t *testing.T) {
 			f := failures[0]
 			assert.Equal(t, []string{sim.NoPanic, l}, []string{f.Property, f.Layer}, name)
 			assert.Regexp(t, `(?s)on purpose.*suite_test\.panics\n`, f.Detail, "%s, %s", name, l)
-			if l == conformance.Seeds || l == conformance.Attempts {
+			if l == conformance.Seeds || l == conformance.Attempts || l == conformance.Branches {
 				assert.Equal(t, "seed 7", f.Replay, name)
 			}
 		}

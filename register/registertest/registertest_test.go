@@ -23,7 +23,10 @@ func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
 func TestOursBriefly(t *testing.T) {
 	ours(t, func(_ string, a *conformance.Assumptions) {
 		a.Seeds = 20
-		a.Layers = []string{conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Hygiene}
+		a.Layers = []string{
+			conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Branches,
+			conformance.Hygiene,
+		}
 	})
 }
 

@@ -66,7 +66,8 @@ func summary(b killboard.Board) string {
 	var s strings.Builder
 	s.WriteString(total(b))
 	for _, checker := range []string{
-		conformance.Exhaustive, conformance.Seeds, conformance.Attempts, killboard.Sim, killboard.Explore,
+		conformance.Exhaustive, conformance.Seeds, conformance.Attempts, conformance.Branches,
+		killboard.Sim, killboard.Explore,
 	} {
 		worst, found := b.Worst(checker, false)
 		if !found {

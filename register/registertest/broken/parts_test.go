@@ -22,7 +22,7 @@ func partsFail(t *testing.T, parts []broken.Part) {
 			var violated []string
 			for _, layer := range []string{ // The quickest first.
 				conformance.Script, conformance.Hygiene, conformance.Persistence, conformance.Seeds,
-				conformance.Attempts, conformance.Exhaustive,
+				conformance.Attempts, conformance.Branches, conformance.Exhaustive,
 			} {
 				a.Layers = []string{layer}
 				err := registertest.Check(part.Factory, a)

@@ -33,8 +33,6 @@ func onlyFailure(t *testing.T, p broken.Part) *conformance.Failure {
 
 func TestEachSceneOfARestartFindsItsMistake(t *testing.T) {
 	for _, c := range []struct{ part, layer, scene string }{
-		{"earlier-incarnation", conformance.Script, "an answer to the incarnation before"},
-		{"unchanged-value", conformance.Script, "a restart after one value was written in two rounds"},
 		{"diskless-recovery", conformance.Script, "a restart between two answers of one quorum"},
 		{"repeated-read", conformance.Persistence, "after repeated requests"},
 	} {
@@ -49,10 +47,18 @@ func TestARepeatedReadNeedsDuplicates(t *testing.T) {
 }
 
 func TestWholeAttemptsFailWithASeedToReplay(t *testing.T) {
-	for _, name := range []string{
-		"one-dirty", "full-queue", "earlier-incarnation", "unchanged-value", "ack-before-force",
-	} {
-		p := inLayer(t, name, conformance.Attempts)
+	failAndReplay(t, conformance.Attempts,
+		"one-dirty", "full-queue", "earlier-incarnation", "unchanged-value", "ack-before-force")
+}
+
+func TestBranchesFailWithASeedToReplay(t *testing.T) {
+	failAndReplay(t, conformance.Branches, "earlier-incarnation", "unchanged-value", "ack-before-force")
+}
+
+func failAndReplay(t *testing.T, layer string, parts ...string) {
+	t.Helper()
+	for _, name := range parts {
+		p := inLayer(t, name, layer)
 		found := onlyFailure(t, p)
 		_, err := fmt.Sscanf(found.Replay, "seed %d", &p.Assumptions.FirstSeed)
 		require.NoError(t, err)

@@ -62,7 +62,7 @@ type tree struct {
 // branches does the layer Branches.
 func (r report) branches(subject Subject, a conformance.Assumptions, runs int) {
 	if !a.Reordering || a.Processes > mostInSet {
-		r.Note(fmt.Sprintf("the layer %s has not run: it needs Assumptions.Reordering, and at most %d processes",
+		r.Note(fmt.Sprintf("the layer %s has not run: it needs links that reorder, and at most %d processes",
 			conformance.Branches, mostInSet))
 		return
 	}

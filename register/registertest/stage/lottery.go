@@ -56,3 +56,25 @@ func (l *lottery) Survives(_ process.ID, underWay int) int {
 	}
 	return l.random.IntN(underWay + 1)
 }
+
+// mostQuorums bounds the list of minimal quorums. Seven processes have 35 majorities.
+const mostQuorums = 35
+
+// minimalQuorums lists sets of acceptors that are enough for a read and a write, and can spare no member.
+func minimalQuorums(a conformance.Assumptions) (all [][]process.ID) {
+	acceptors := variant(a).Roles.AcceptorsOf(quorum.Processes(a.Processes))
+	enough := func(set []process.ID) bool { return len(set) > 0 && a.Enough.Both(acceptors, set) }
+	var extend func(set, rest []process.ID)
+	extend = func(set, rest []process.ID) {
+		switch {
+		case len(all) == mostQuorums || !enough(slices.Concat(set, rest)):
+		case !enough(set):
+			extend(append(slices.Clip(set), rest[0]), rest[1:])
+			extend(set, rest[1:])
+		case !slices.ContainsFunc(set, func(p process.ID) bool { return enough(without(set, p)) }):
+			all = append(all, set)
+		}
+	}
+	extend(nil, acceptors)
+	return all
+}

@@ -24,6 +24,8 @@ func scripts() []Script {
 		{"rounds of two incarnations with one number", sameNumber},
 		{"an attempt that is older than what it hears", recount},
 		{"a process that has read when another one writes", overtaken},
+		{"a restart between two answers of one quorum", restartInQuorum},
+		{"one value in a lower round, in two instances, and twice at once", oneValue},
 	}
 }
 
@@ -179,6 +181,48 @@ func recount(s *Stage) {
 	s.Attempt(3, 1, s.NextRound(3, 2))
 	s.Run(nil)
 	restart(2, []process.ID{4}, 4)
+}
+
+// restartInQuorum lets p2 promise a round of p1, and recover among processes that have not heard of it. The
+// rest of p1's quorum answers afterwards. Then p2 must refuse a lower round. With five processes, that fails
+// if p2 takes its state from a majority of the others (Michael et al., DISC 2017).
+func restartInQuorum(s *Stage) {
+	if !s.assumptions.Recovers || s.assumptions.Crashes == 0 {
+		return
+	}
+	first, last := s.quorums(s.World.All())
+	q := last[len(last)-1]
+	s.Isolate(1, 2)
+	s.Attempt(1, 1, s.NextRound(1, 2))
+	s.Run(nil)
+	s.Isolate(1)
+	s.restart(2)
+	s.Run(nil)
+	s.Isolate(without(first, 2)...)
+	s.Run(nil)
+	s.Attempt(q, 1, s.NextRound(q, 1))
+	s.Run(nil)
+}
+
+// oneValue commits X. That helps neither a lower round with X, nor X in the next instance. There, p replaces
+// an attempt in flight by another one with X, and q proposes Y.
+func oneValue(s *Stage) {
+	first, last := s.quorums(s.World.All())
+	p, q := first[0], last[len(last)-1]
+	attempt := func(p process.ID, l register.Instance, k register.Round, v string) {
+		s.subject.Attempt(s, p, l, k, register.Value(v))
+		s.Run(nil)
+	}
+	attempt(p, 1, s.NextRound(p, 2), "X")
+	attempt(2, 1, s.NextRound(2, 1), "X")
+	if s.subject.Instances < 2 {
+		return
+	}
+	s.Isolate(p)
+	for range 2 {
+		attempt(p, 2, s.highestRound(p), "X")
+	}
+	attempt(q, 2, s.highestRound(q), "Y")
 }
 
 func isWrite(m process.Message) bool {

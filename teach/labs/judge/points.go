@@ -33,8 +33,8 @@ func rubric(lab int) []criterion {
 	switch lab {
 	case 1:
 		return []criterion{
-			one(sim.WriteCommit, 30), one(sim.ReadWriteCommit, 30), one(sim.ReadCommit, 15),
-			one(sim.ReadWriteAbort, 10, stage.AbortLegality), progress, rest,
+			one(sim.WriteCommit, 30, sim.ConsensusAgreement), one(sim.ReadWriteCommit, 30),
+			one(sim.ReadCommit, 15), one(sim.ReadWriteAbort, 10, stage.AbortLegality), progress, rest,
 		}
 	case 2:
 		return []criterion{

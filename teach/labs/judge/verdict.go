@@ -128,6 +128,8 @@ func countedIn(layer string, n int) string {
 		return counted(n, "run") + " with a crash at a chosen point"
 	case conformance.Seeds:
 		return counted(n, "random run")
+	case conformance.Branches:
+		return counted(n, "run") + " that build on each other"
 	case conformance.Hygiene:
 		return counted(n, "run") + " for determinism"
 	case conformance.Exhaustive:
