@@ -83,9 +83,11 @@ clients all the time, instead of after millions of bytes.
 
 With --bandwidth each process has an uplink and a downlink of that rate, and
 some messages fill it for up to 0.4 s. After the faults three such messages
-must be answered, and no link may carry more than three times their bytes.
-Before that, --settle grows up to fivefold, by the time that an uplink needs to
-send the messages of abandoned calls three times to all processes.
+must be answered, and no link may carry more than three times their bytes,
+unless the variant allows any number of copies, as generalized does. With a
+Byzantine variant they are shorter, and reach all processes within 0.1 s.
+Before those three, --settle grows up to fivefold, by the time that an uplink
+needs to send the messages of abandoned calls three times to all processes.
 With all faults, every fifth seed has 20Mbit, unless the variant is Byzantine.
 
 With --long-values every fourth message has 64 to 256 KiB, so that new leaders

@@ -25,7 +25,7 @@
 //	                  has removed is killed for good at once, and the properties above hold without it
 //	TT8 Continued     the properties above hold for the whole history, across a Move and a Restore
 //	TT9 Moves         on thin links (Proxies.Limit), three long messages are answered after the faults
-//	TT10 Frugal       no link carries more than three times their bytes
+//	TT10 Frugal       no link carries more than three times their bytes, if the variant bounds its copies
 //	TT11 Back         a process that has lost its vote by a restart becomes ready without an operator; from
 //	                  then on the cluster survives the crash of another one
 //	TT12 Yields       a leader that alone has lost a majority of the shared disks gives up the lead

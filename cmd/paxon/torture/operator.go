@@ -102,9 +102,15 @@ func (r *round) drawEdit(random *rand.Rand) (e client.Edit, added, removed []*me
 }
 
 // alike returns a process to be replaced by each added one, until no process with the same role is left.
+// It also ends at an auxiliary that the cluster would refuse, because its auxiliaries are no minority.
 func (r *round) alike(now, added []*member) (removed []*member) {
 	assists := r.Variant.Roles.Assists
+	mains := slices.DeleteFunc(idsOf(now), assists)
+	takesAuxiliaries := len(mains) >= process.Majority(len(now))
 	for _, m := range added {
+		if assists(m.id) && !takesAuxiliaries {
+			break
+		}
 		i := slices.IndexFunc(now, func(old *member) bool {
 			return !slices.Contains(removed, old) && assists(old.id) == assists(m.id)
 		})

@@ -179,7 +179,7 @@ func (r *round) run(ctx context.Context, work workload) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	defer r.close()
-	r.work, r.long = work, longBytes(r.Network)
+	r.work, r.long = work, r.longBytes()
 	if err := r.startAll(ctx, fail); err != nil {
 		return err
 	}

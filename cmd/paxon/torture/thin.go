@@ -3,7 +3,10 @@ package torture
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
+
+	"paxon/seasons"
 )
 
 const (
@@ -15,11 +18,18 @@ const (
 )
 
 // longBytes fill a thin link for 0.4 s, which is longer than the time-out of Ω. They are 0 on other links.
-func longBytes(n Network) int {
-	if p, proxies := n.(*Proxies); proxies {
-		return min(int(p.rate.Bytes()*0.4), 4<<20)
+// A Byzantine variant makes progress only if a message reaches all well within that time-out. So its copies
+// for all processes fill the link for 0.1 s together.
+func (r *round) longBytes() int {
+	p, proxies := r.Network.(*Proxies)
+	if !proxies {
+		return 0
 	}
-	return 0
+	seconds := 0.4
+	if r.Variant.Liars != nil {
+		seconds = 0.1 / float64(r.Processes)
+	}
+	return min(int(p.rate.Bytes()*seconds), 4<<20)
 }
 
 // abandon notes a call that has ended without an answer. The leader may still have to send its message to
@@ -59,13 +69,18 @@ func (r *round) haul(ctx context.Context, send func(int) error, settled func(con
 			return fmt.Errorf("on links of %v (TT9 Moves): %w", n.rate, err)
 		}
 	}
-	err := settled(ctx)
+	if err := settled(ctx); err != nil {
+		return err
+	}
+	if slices.Contains(r.Variant.Relaxes, seasons.AnyCopies) {
+		return nil // The variant promises no bound.
+	}
 	most := int64(mostCopies*hauls*r.long) + int64(chatter*time.Since(begun).Seconds())
-	if carried := n.busiest(); err == nil && carried > most {
+	if carried := n.busiest(); carried > most {
 		return fmt.Errorf("a link has carried %d bytes for %d delivered: expected at most %d (TT10 Frugal)",
 			carried, hauls*r.long, most)
 	}
-	return err
+	return nil
 }
 
 // busiest returns the most bytes that one link has carried since the last call.
