@@ -153,7 +153,8 @@ func (r *Report) all() []error {
 	}
 	if layers := r.assumptions.Layers; len(layers) > 0 && !r.ran {
 		return []error{fmt.Errorf("the suite has checked nothing: it has no run in the layers %q under "+
-			"these assumptions: expected one of its own layers in Assumptions.Layers, or none for all", layers)}
+			"these assumptions: expected one of its own layers in Assumptions.Layers, or none for all",
+			layers)}
 	}
 	return nil
 }
