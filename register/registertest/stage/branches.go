@@ -27,7 +27,7 @@ import (
 
 // Bounds of the layer Branches.
 const (
-	branchSeeds   = 20_000 // Its runs, unless the assumptions have a number of seeds.
+	branchSeeds   = 20_000 // Its runs, unless the assumptions or the subject have a number.
 	seedsPerTree  = 4000   // So many seeds in a row build on each other. A replay repeats at most these.
 	mostKeptMoves = 7      // The tree keeps no longer way to a situation.
 	mostWays      = 8      // A new way to a situation replaces one of its length at least once in so many.
