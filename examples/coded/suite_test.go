@@ -21,8 +21,8 @@ func TestConformance(t *testing.T) {
 	a := registertest.Assumptions(v, 4, 0)
 	a.Seeds = 200
 	a.Layers = []string{
-		conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Persistence,
-		conformance.Hygiene,
+		conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Branches,
+		conformance.Persistence, conformance.Hygiene,
 	}
 	t.Run("register", func(t *testing.T) { registertest.Run(t, registertest.Of(v), a) })
 	t.Run("consensus", func(t *testing.T) { consensustest.Run(t, consensustest.Of(v), a) })

@@ -30,8 +30,8 @@ func Variant(t *testing.T, name string) seasons.Variant {
 func Conforms(t *testing.T, name string, processes int) {
 	t.Helper()
 	suites(t, name, processes, 20,
-		conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Persistence,
-		conformance.Hygiene)
+		conformance.Script, conformance.Seeds, conformance.Attempts, conformance.Branches,
+		conformance.Persistence, conformance.Hygiene)
 }
 
 // ConformsBriefly runs the scripts and the first seeds of these suites.
