@@ -38,9 +38,13 @@ func (d disk) with(space int, r process.Record) disk {
 func (d disk) withLeaves(v reflect.Value, field *int) disk {
 	*field++
 	l := leaf{field: *field}
+	fields := 0 // Value.Fields would also describe each field, at each event of each run.
+	if v.Kind() == reflect.Struct {
+		fields = v.NumField()
+	}
 	switch t := v.Type(); {
 	case t == reflect.TypeFor[register.Round]():
-		for i := range v.NumField() { // The fields are in the order in which rounds compare them.
+		for i := range fields { // They are in the order in which rounds compare them.
 			const bitsPerField = 8
 			l.number = l.number<<bitsPerField | v.Field(i).Uint()
 		}
@@ -58,7 +62,7 @@ func (d disk) withLeaves(v reflect.Value, field *int) disk {
 			d = d.withLeaves(v.Index(i), field)
 		}
 	case t.Kind() == reflect.Struct:
-		for i := range v.NumField() {
+		for i := range fields {
 			d = d.withLeaves(v.Field(i), field)
 		}
 	}

@@ -114,7 +114,7 @@ func (t *teller) ends(b *branch) {
 		return
 	}
 	for _, p := range b.World.All() {
-		durable, _ := b.World.Host(p).Store.Entries()
+		durable, inFlight := b.World.Host(p).Store.Entries()
 		var records []string
 		for _, e := range durable {
 			record := fmt.Sprintf("%+v", e.Record)
@@ -124,6 +124,11 @@ func (t *teller) ends(b *branch) {
 			records = append(records, record)
 		}
 		t.stored[p] = records
+		if b.failed() { // The failure may have come before the fsync of the record that causes it.
+			for _, e := range inFlight {
+				t.addf("%v is storing %+v", p, e.Record)
+			}
+		}
 	}
 	for _, a := range b.attempts {
 		if a.Committed && !slices.Contains(t.committed, a) {
