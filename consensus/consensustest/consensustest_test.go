@@ -62,14 +62,16 @@ func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
 	}
 }
 
-// The consensus of this variant is sound, and its registers are not.
+// The consensus of these variants is sound, and their registers are not.
 func TestTakesTheRegistersOfTheVariant(t *testing.T) {
-	v := compose(t, coded.Majority())
-	a := registertest.Assumptions(v, 5, 0)
-	a.Layers = []string{conformance.Script}
-	err := consensustest.Check(consensustest.Of(v), a)
-	require.Contains(t, conformance.Properties(err), sim.ConsensusAgreement)
-	require.NoError(t, consensustest.CheckOver(consensustest.Of(v), consensustest.Ours(), a))
+	for _, season := range []seasons.Season{coded.ByRound(), coded.Majority()} {
+		v := compose(t, season)
+		a := registertest.Assumptions(v, 5, 0)
+		a.Layers = []string{conformance.Script}
+		err := consensustest.Check(consensustest.Of(v), a)
+		require.Contains(t, conformance.Properties(err), sim.ConsensusAgreement, v.Name)
+		require.NoError(t, consensustest.CheckOver(consensustest.Of(v), consensustest.Ours(), a), v.Name)
+	}
 }
 
 func TestRefusesAVariantWithoutProposes(t *testing.T) {

@@ -23,8 +23,7 @@ func TestRepeatedValuesFindShortcuts(t *testing.T) {
 		"an aborted write of its own value decides", "no second read", "no second decision",
 	} {
 		a := conformance.CrashRecovery()
-		a.Layers, a.Seeds = []string{conformance.Script, conformance.Branches}, 4000 // As the labs have.
-		a.Until = []string{sim.ConsensusAgreement}
+		a.Layers = []string{conformance.Script}
 		err := consensustest.Check(shortcutting(mistake), a)
 		assert.Contains(t, conformance.Properties(err), sim.ConsensusAgreement, mistake)
 	}

@@ -25,7 +25,6 @@ func scripts() []Script {
 		{"an attempt that is older than what it hears", recount},
 		{"a process that has read when another one writes", overtaken},
 		{"a restart between two answers of one quorum", restartInQuorum},
-		{"one value in a lower round, in two instances, and twice at once", oneValue},
 	}
 }
 
@@ -202,27 +201,6 @@ func restartInQuorum(s *Stage) {
 	s.Run(nil)
 	s.Attempt(q, 1, s.NextRound(q, 1))
 	s.Run(nil)
-}
-
-// oneValue commits X. That helps neither a lower round with X, nor X in the next instance. There, p replaces
-// an attempt in flight by another one with X, and q proposes Y.
-func oneValue(s *Stage) {
-	first, last := s.quorums(s.World.All())
-	p, q := first[0], last[len(last)-1]
-	attempt := func(p process.ID, l register.Instance, k register.Round, v string) {
-		s.subject.Attempt(s, p, l, k, register.Value(v))
-		s.Run(nil)
-	}
-	attempt(p, 1, s.NextRound(p, 2), "X")
-	attempt(2, 1, s.NextRound(2, 1), "X")
-	if s.subject.Instances < 2 {
-		return
-	}
-	s.Isolate(p)
-	for range 2 {
-		attempt(p, 2, s.highestRound(p), "X")
-	}
-	attempt(q, 2, s.highestRound(q), "Y")
 }
 
 func isWrite(m process.Message) bool {

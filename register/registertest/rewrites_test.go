@@ -1,5 +1,3 @@
-//go:build long
-
 package registertest_test
 
 import (
@@ -14,11 +12,11 @@ import (
 )
 
 // With five processes, two copies must hold the value under later rounds before a read misses it.
-func TestBranchesFindSharesJoinedByRound(t *testing.T) {
+func TestScriptsFindSharesJoinedByRound(t *testing.T) {
 	v := compose(t, broken.ByRound())
 	for _, processes := range []int{4, 5} {
 		a := registertest.Assumptions(v, processes, 0)
-		a.Layers, a.Until = []string{conformance.Branches}, []string{sim.WriteCommit}
+		a.Layers = []string{conformance.Script}
 		err := registertest.Check(registertest.Of(v), a)
 		require.Contains(t, conformance.Properties(err), sim.WriteCommit)
 	}
