@@ -35,16 +35,11 @@ func (r *Report) Begin(layer string) bool {
 	r.layer, r.tried, r.over = layer, 0, false
 	r.logged = logged{}
 	does := r.assumptions.Does(layer) && r.badBudget() == nil
-	if does && !common(layer) { // A layer of one's own need not count its runs.
+	// A suite need not count its runs. But the assumptions may leave these two layers without any.
+	if does && layer != Persistence && layer != Branches {
 		r.ran = true
 	}
 	return does
-}
-
-// common says whether a layer is one of this package.
-func common(layer string) bool {
-	all := []string{Script, Exhaustive, Seeds, Attempts, Branches, Persistence, Hygiene}
-	return slices.Contains(all, layer)
 }
 
 // Over says whether the layer begun last need not go on.
@@ -151,7 +146,8 @@ func (r *Report) all() []error {
 	if err := r.badBudget(); err != nil {
 		return []error{err}
 	}
-	if layers := r.assumptions.Layers; len(layers) > 0 && !r.ran {
+	hasLayers := r.layer != "" // A suite need not call Begin.
+	if layers := r.assumptions.Layers; len(layers) > 0 && hasLayers && !r.ran {
 		return []error{fmt.Errorf("the suite has checked nothing: it has no run in the layers %q under "+
 			"these assumptions: expected one of its own layers in Assumptions.Layers, or none for all",
 			layers)}

@@ -60,6 +60,13 @@ func TestALayerThatTheAssumptionsLeaveEmptyFails(t *testing.T) {
 	require.ErrorContains(t, allSuites()["register"](a), nothing)
 }
 
+func TestASuiteNeedNotCountItsRuns(t *testing.T) {
+	counting := conformance.NewReport(layer(conformance.Script))
+	require.True(t, counting.Begin(conformance.Script))
+	require.NoError(t, counting.Err())
+	require.NoError(t, conformance.NewReport(layer("mine")).Err(), "it selects by Assumptions.Does")
+}
+
 func TestTwoEmptyTracesShowNoDeterminism(t *testing.T) {
 	f := conformance.Twice("Hygiene", 1, func(uint64, *sim.Trace) {})
 	require.NotNil(t, f)
