@@ -58,7 +58,8 @@ func run(t *testing.T, dir string, args ...string) (out string, err error) {
 // An example that is copied into another module compiles and passes there, tests included.
 func TestExamplesCanBeCopied(t *testing.T) {
 	dir := copied(t, map[string]string{".": "examples"})
-	const quick = "^(Example|TestRefused|TestLinesGetPositions|TestInTheSimulator)$"
+	const quick = "^(Example|TestRefused|TestLinesGetPositions|TestInTheSimulator|" +
+		"TestAnEmptyNameIsRefused|TestTheOperatorGetsOnlyItsOwnPaths)$"
 	out, err := run(t, dir, "test", "-run", quick, "./...")
 	require.NoError(t, err, out)
 	require.NotContains(t, out, "no tests to run")
