@@ -15,7 +15,8 @@ type electionOutput struct {
 // traceLeader writes an event "leader" if the output of the process's election has changed.
 func (h *Host) traceLeader() {
 	w := h.world
-	if w.Trace == nil || w.electsByHand || h.output.of == nil || !h.up {
+	traces := w.Trace != nil || w.skipping // The trace goes on after Session.Skip, from the output of then.
+	if !traces || w.electsByHand || h.output.of == nil || !h.up {
 		return
 	}
 	now, elected := h.output.of.Leader()
