@@ -20,6 +20,7 @@ type Config struct {
 	WarmUp   time.Duration // The time under load before it, 0 or more.
 	Repeat   int           // How often each point is measured, at least 1.
 	// ExtendWarmUp lets the warm-up go on until the first window of instances is delivered, for 30 s at most.
+	// It does not wait for a Rate that is too low to fill the window in that time.
 	// It applies to variants that need both phases only in that window: see Repetition.InFirstWindow.
 	ExtendWarmUp bool
 	// Dir is an existing directory on the disk to be measured. Each repetition makes a temporary

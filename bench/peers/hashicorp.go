@@ -254,7 +254,8 @@ func (h *hashicorpMember) Resign(context.Context) error {
 	// The library gives up after an election time-out, with an error that has no type. A server stops all the
 	// same, and the gap shows it.
 	err := h.raft.LeadershipTransfer().Error()
-	if err != nil && err.Error() == "leadership transfer timeout" {
+	timedOut := err != nil && err.Error() == "leadership transfer timeout"
+	if timedOut || errors.Is(err, raft.ErrNotLeader) {
 		return nil
 	}
 	return err
