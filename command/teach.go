@@ -34,6 +34,7 @@ for the browser, and opens on its first season.`,
   paxon teach --list
   paxon teach ack-before-force
   paxon teach --variant fall+spring --processes 5
+  paxon teach --variant caspaxos/retries-blindly
   paxon teach schedule.json
 
   # A folder to publish. Its slides and handout link to that address.
@@ -51,9 +52,11 @@ for the browser, and opens on its first season.`,
 	f.IntVar(&o.Port, "port", teachcmd.DefaultPort,
 		"serve on `PORT`, 0 for any; a free one replaces the default if that is taken")
 	f.BoolVar(&o.NoBrowser, "no-browser", false, "print the URL, and open no browser")
-	f.StringVar(&o.Variant, "variant", "", "begin a run of the variant `NAME`; paxon variants lists them")
+	f.StringVar(&o.Variant, "variant", "",
+		"begin a run of the variant `NAME`: one that paxon variants lists, caspaxos, or caspaxos/MISTAKE")
 	f.StringVar(&o.Level, "level", "",
-		"begin a run at `LEVEL`: one of "+cli.List(sim.Levels())+" (default: consensus for paxos, else all)")
+		"begin a run at `LEVEL`: one of "+cli.List(sim.Levels())+
+			" (default: consensus for paxos, register for caspaxos, else all)")
 	f.IntVar(&o.Processes, "processes", 0,
 		"begin a run with `N` processes (default: 3, or a number that the variant takes)")
 	f.StringArrayVar(&o.Stories, "stories", nil,

@@ -34,6 +34,8 @@ type Card struct {
 	Queued    int      `json:"queued,omitempty"`   // Messages that wait for an acknowledgement.
 	Unsynced  int      `json:"unsynced,omitempty"` // As Session.Unsynced.
 	Cut       []string `json:"cut,omitempty"`      // The processes that it cannot reach.
+	// Refuses has the reason for each of View.Calls that a process of CASPaxos cannot begin at present.
+	Refuses map[string]string `json:"refuses,omitempty"`
 }
 
 // Square is an instance at a process.
@@ -73,6 +75,7 @@ func (r *Run) card(p process.ID) Card {
 	s, w, c := r.session, r.session.World(), r.chart()
 	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Liar: w.Lies(p), Unsynced: s.Unsynced(p)}
 	card.Role, card.Squares = r.subject.Variant.Roles.Name(p), r.squares(p, mostSquares)
+	card.Refuses = r.refusals(p)
 	stored, copies, links := r.stored(p), r.inside(p).copies(), r.inside(p).links()
 	if len(copies) == 0 {
 		copies = stored

@@ -65,7 +65,7 @@ type Reply struct {
 	Files        []File        `json:"files,omitempty"`
 	Variants     []string      `json:"variants,omitempty"`
 	Compositions []Composition `json:"compositions,omitempty"` // The variants, with their groups.
-	Offered      []Composition `json:"offered,omitempty"`      // A dozen, with plain texts.
+	Offered      []Composition `json:"offered,omitempty"`      // About a dozen, with plain texts.
 	Busy         *Busy         `json:"busy,omitempty"`
 }
 
@@ -283,6 +283,10 @@ func (d *Desk) search(q Request) (fragment string, err error) {
 	r, err := d.Library.linked(q.Text)
 	if err != nil {
 		return "", err
+	}
+	if q.Op == "hunt" && !r.hunted() {
+		return "", fmt.Errorf("a search in %s: expected a variant whose mistakes random runs can find; "+
+			"break this one by hand, as the stories of CASPaxos do", r.setting.Variant)
 	}
 	r.session.Forget()
 	s, found := r.session.Schedule(), true

@@ -20,7 +20,7 @@ func TestEveryCompositionOpensWithItsProperties(t *testing.T) {
 	for _, name := range (teach.Library{}).Names() {
 		u, err := teach.Library{}.Subject(name)
 		require.NoError(t, err)
-		d := open(t, name+" all")
+		d := open(t, atItsLevel(name))
 		for _, property := range u.Variant.Properties {
 			assert.True(t, slices.ContainsFunc(d.Properties, func(p teach.Property) bool {
 				return p.Name == property && p.Short != property

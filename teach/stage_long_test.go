@@ -36,8 +36,8 @@ func TestEveryStepPlays(t *testing.T) {
 // TestEveryCompositionHasAStage gives each composition a value, and follows it with waves.
 func TestEveryCompositionHasAStage(t *testing.T) {
 	for _, name := range (teach.Library{}).Names() {
-		d := open(t, name+" all")
-		d.try(teach.Request{Op: "order", Text: "p1 broadcasts X"})
+		d := open(t, atItsLevel(name))
+		d.try(teach.Request{Op: "order", Text: "p1 " + d.Calls[0].Name + "s X"})
 		lit, shown := false, false
 		for n := 0; n < 25 && (!lit || !shown); n++ {
 			d.try(teach.Request{Op: "wave"})

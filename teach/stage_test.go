@@ -208,7 +208,9 @@ func TestCompositionsHaveGroups(t *testing.T) {
 	require.Len(t, reply.Compositions, len(reply.Variants))
 	for n, c := range reply.Compositions {
 		require.Equal(t, reply.Variants[n], c.Name)
-		require.Equal(t, strings.HasPrefix(c.Name, "broken/"), strings.HasPrefix(c.Group, "Broken: "))
+		broken := strings.HasPrefix(c.Name, "broken/") ||
+			strings.HasPrefix(c.Name, "caspaxos") && strings.Contains(c.Name, "/")
+		require.Equal(t, broken, strings.HasPrefix(c.Group, "Broken: "))
 		require.NotEmpty(t, c.Text, c.Name)
 	}
 }

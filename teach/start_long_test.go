@@ -11,12 +11,15 @@ import (
 	"paxon/teach"
 )
 
-// TestALogWithoutFaultsHasOneLeader broadcasts twice in each variant that free play offers.
+// TestALogWithoutFaultsHasOneLeader broadcasts twice in each log that free play offers.
 func TestALogWithoutFaultsHasOneLeader(t *testing.T) {
 	offered := new(teach.Desk).Handle(teach.Request{Op: "load"}).Offered
-	require.Len(t, offered, 12)
+	require.Len(t, offered, 13)
 	for _, c := range offered {
 		require.NotEmpty(t, open(t, c.Name+" "+string(c.Level)).Calls, c.Name)
+		if c.Name == "caspaxos" { // It has no log.
+			continue
+		}
 		for _, n := range []int{3, 5} {
 			if c.Name == "byzantine" {
 				n = max(n, 4)

@@ -14,6 +14,8 @@ type View struct {
 	Level     sim.Level `json:"level"`
 	Processes int       `json:"processes"`
 	Unfolded  bool      `json:"unfolded,omitempty"`
+	OneLevel  bool      `json:"oneLevel,omitempty"` // The variant has no other level.
+	Hunted    bool      `json:"hunted,omitempty"`   // The request "hunt" is offered.
 
 	Event    int    `json:"event"`
 	Seen     int    `json:"seen"` // The last event that was seen.
@@ -62,7 +64,8 @@ func (d *Desk) view() *View {
 		Unfolded: d.style.unfolded, Event: r.At(), Seen: r.seen(), Time: r.turns[r.At()].at.String(),
 		Sentence: r.sentence(r.At()), Healed: s.Healed(), Cards: r.cards(), Properties: r.Properties(),
 		Branch: slices.Index(d.branches, r), Judged: d.judged != nil,
-		Calls: s.Calls(), Value: s.NextValue(), Round: s.NextRound(),
+		Calls: r.calls(), Value: s.NextValue(), Round: s.NextRound(),
+		OneLevel: r.hasChanges(), Hunted: r.hunted(),
 		Elects: s.Elects() && !r.byzantine(), Lies: s.Elects() && r.byzantine(),
 	}
 	for _, b := range d.branches {

@@ -72,6 +72,9 @@ func TestStartAtANewRun(t *testing.T) {
 		"":                                     {},
 		"run=paxos&level=consensus&n=5":        {Processes: 5, Given: []string{"processes"}},
 		"run=fall+spring&level=all":            {Variant: "spring+fall"},
+		"run=caspaxos&level=register":          {Variant: "caspaxos"},
+		"run=caspaxos%3D3&level=register&n=5":  {Variant: "caspaxos=3"},
+		"run=caspaxos/mute&level=register":     {Variant: "caspaxos/mute", Level: "register"},
 		"run=fall&level=leader":                {Variant: "fall", Level: "leader", Program: with(2, 1)},
 		"run=weighted%3D2.1.1.1&level=all&n=4": {Program: with(2, 1, 1, 1)},
 		"run=weighted%3D2.1&level=all&n=2":     {Program: with(2, 1)},
@@ -80,4 +83,9 @@ func TestStartAtANewRun(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, fragment)
 	}
+}
+
+func TestCASPaxosHasOneLevel(t *testing.T) {
+	_, err := (&Options{Variant: "caspaxos", Level: "all"}).start(nil)
+	require.ErrorContains(t, err, `at the level "all": expected the level register`)
 }

@@ -27,7 +27,8 @@ func (o *Options) newRun() (string, error) {
 		return "", fmt.Errorf("--variant: %w", err)
 	}
 	v := subject.Variant
-	processes := cmp.Or(o.Processes, usualNumber(v))
+	onlyLevel, ownNumber := o.library().Setting(v.Name)
+	processes := cmp.Or(o.Processes, ownNumber, usualNumber(v))
 	if err := cli.CheckNumber(v, processes, teach.MostProcesses); err != nil {
 		return "", err
 	}
@@ -35,7 +36,7 @@ func (o *Options) newRun() (string, error) {
 	if v.Name == plain {
 		level = sim.LevelConsensus
 	}
-	s := sim.NewSchedule(v, cmp.Or(sim.Level(o.Level), level), processes)
+	s := sim.NewSchedule(v, cmp.Or(sim.Level(o.Level), onlyLevel, level), processes)
 	_, err = o.library().Open(s)
 	return teach.Fragment(teach.Link{Schedule: s}), err
 }

@@ -93,7 +93,7 @@ function Steps() {
 }
 
 function Branches() {
-  const { healed, branches, branch, properties } = view.value;
+  const { healed, branches, branch, properties, hunted } = view.value;
   return (
     <div class="more row">
       <Properties />
@@ -123,7 +123,7 @@ function Branches() {
           Shorten
         </Button>
       )}
-      {!lab.value && (
+      {!lab.value && (hunted || search.value) && (
         <Button
           class="quiet"
           title="Search random runs for one that breaks a property"

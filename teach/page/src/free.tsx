@@ -9,19 +9,20 @@ import { Button, Choice, show } from "./widgets";
 const open = (text: string) => leave({ op: "open", text });
 
 function Variant({ of }: { of: Composition }) {
-  const { variant, level } = view.value;
+  const { variant, level, oneLevel } = view.value;
+  const kept = oneLevel ? "all" : level; // Nobody has chosen the only level of a variant.
   return (
     <Button
       data-variant={of.name}
       aria-pressed={of.name === variant}
-      onClick={() => open(`${of.name} ${of.level ?? level}`)}
+      onClick={() => open(`${of.name} ${of.level ?? kept}`)}
     >
       <b>{of.title ?? of.name}</b> <span class="muted">{of.text}</span>
     </Button>
   );
 }
 
-/** A dozen variants, and on demand all others by their groups. */
+/** About a dozen variants, and on demand all others by their groups. */
 function Variants() {
   const [all, setAll] = useState(false);
   const known = compositions.value;
@@ -60,7 +61,7 @@ const levels: Record<string, string> = {
 function Work() {
   const { calls, cards, value, processes, seen, stage } = view.value;
   const call = calls?.find((c) => c.Payload && !c.To);
-  const up = cards.slice(0, processes).filter((c) => !c.down);
+  const up = cards.slice(0, processes).filter((c) => !c.down && !c.refuses?.[call?.Name ?? ""]);
   const takers = [/client/, /proposer|server|main/, /^/].map((role) =>
     up.filter((c) => role.test(c.role ?? "")),
   );
@@ -79,7 +80,7 @@ function Work() {
 }
 
 export function FreePlay() {
-  const { variant, level, processes } = view.value;
+  const { variant, level, oneLevel, processes } = view.value;
   const about = [...offered.value, ...compositions.value].find((c) => c.name === variant);
   return (
     <section class="banner free" aria-label="Free play">
@@ -88,13 +89,15 @@ export function FreePlay() {
           <Button class="variant" title="Variant" onClick={() => show("Choose a variant", <Variants />)}>
             {about?.title ?? variant} ▾
           </Button>
-          <Choice
-            label="Level"
-            value={level}
-            among={Object.keys(levels)}
-            caption={(name) => levels[name] ?? name}
-            choose={(name) => open(`${variant} ${name} ${processes}`)}
-          />
+          {!oneLevel && (
+            <Choice
+              label="Level"
+              value={level}
+              among={Object.keys(levels)}
+              caption={(name) => levels[name] ?? name}
+              choose={(name) => open(`${variant} ${name} ${processes}`)}
+            />
+          )}
           <Choice
             label="Processes"
             value={String(processes)}

@@ -10,7 +10,9 @@ const processes = () => view.value.cards.slice(0, view.value.processes);
 
 /** Turns "p2 proposes Y" into "p2 propose Y", in the words of the page. */
 function infinitive(text: string): string {
-  const said = text.replace(/\b(propose|broadcast|read|write|elect|tell|repeat)s\b|\b(crash)es\b/, "$1$2");
+  const verb =
+    /\b(propose|broadcast|read|write|elect|tell|repeat|append|set|initialise|delete|collect|grow)s\b/;
+  const said = text.replace(verb, "$1").replace(/\bcrashes\b/, "crash");
   const own = said.replace(" in round ", " in ballot ").replace(" of instance ", " of slot ");
   return (words.value === "paper" ? said : own).replaceAll('"', "");
 }

@@ -68,12 +68,21 @@ function CallForm({ card, call, first }: { card: Card; call: Call; first?: boole
   );
 }
 
+/** The operations that a process can begin, and why it cannot begin the others. */
 function Calls({ card, first }: { card: Card; first?: boolean }) {
+  const { refuses = {} } = card;
+  const possible = view.value.calls?.filter((call) => !refuses[call.Name]) ?? [];
+  const form = (call: Call) => <CallForm key={call.Name} card={card} call={call} first={first} />;
+  const bare = possible.filter((call) => !call.Payload && !call.Round && !call.To);
   return (
     <>
-      {view.value.calls?.map((call) => (
-        <CallForm key={call.Name} card={card} call={call} first={first} />
+      {[...new Set(Object.values(refuses))].map((reason) => (
+        <p key={reason} class="muted">
+          {reason}.
+        </p>
       ))}
+      {possible.filter((call) => !bare.includes(call)).map(form)}
+      {bare.length > 0 && <div class="row">{bare.map(form)}</div>}
     </>
   );
 }

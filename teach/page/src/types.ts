@@ -72,6 +72,8 @@ export interface View {
   level: string;
   processes: number;
   unfolded?: boolean;
+  oneLevel?: boolean;
+  hunted?: boolean;
   event: number;
   seen: number;
   time: string;
@@ -168,6 +170,7 @@ export interface Card {
   queued?: number;
   unsynced?: number;
   cut?: string[];
+  refuses?: { [call: string]: string };
 }
 export interface Square {
   instance: number;

@@ -1,0 +1,132 @@
+//go:build long
+
+package teach_test
+
+import (
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+// TestTheSearchJudgesCASPaxos searches from each version for which the page offers it.
+func TestTheSearchJudgesCASPaxos(t *testing.T) {
+	for _, c := range menuOfChanges() {
+		d := open(t, atItsLevel(c.Name))
+		if !d.Hunted {
+			continue
+		}
+		t.Run(c.Name, func(t *testing.T) {
+			d.t = t
+			reply := d.try(teach.Request{Op: "hunt", Text: d.do("link", "").Link})
+			if !strings.HasPrefix(c.Group, "Broken") {
+				require.Contains(t, reply.Notice, "no further property fell", reply.Link)
+				return
+			}
+			require.Empty(t, reply.Notice)
+			d.do("adopt", reply.Link)
+			require.NotNil(t, d.Fall)
+		})
+	}
+}
+
+// TestAStoryBreaksWhatNoSearchFinds shows that a student can break each mistake of CASPaxos in the menu. It
+// also shows that the menu has each version of the stories.
+func TestAStoryBreaksWhatNoSearchFinds(t *testing.T) {
+	all, err := stories.All()
+	require.NoError(t, err)
+	falls := map[string]bool{}
+	for _, story := range all {
+		if !strings.HasPrefix(story.Name, "cas-") {
+			continue
+		}
+		scenes, err := teach.Library{}.Stage(story)
+		require.NoError(t, err)
+		for _, scene := range scenes {
+			scene.Run.Seek(scene.To)
+			name := scene.Run.Link().Schedule.Variant
+			falls[name] = falls[name] || len(scene.Run.Session().Fallen()) > 0
+			assert.Contains(t, teach.Library{}.Names(), name)
+		}
+	}
+	for _, c := range menuOfChanges() {
+		if strings.HasPrefix(c.Group, "Broken") && !open(t, atItsLevel(c.Name)).Hunted {
+			assert.True(t, falls[c.Name], c.Name)
+		}
+	}
+}
+
+// TestCASPaxosSurvivesClicks clicks at random. The link then gives the same view elsewhere.
+func TestCASPaxosSurvivesClicks(t *testing.T) {
+	random := rand.New(rand.NewPCG(23, 0))
+	for _, c := range menuOfChanges() {
+		for range sweep.Size(2, 12) {
+			d := open(t, atItsLevel(c.Name))
+			for range 120 {
+				d.try(clickOnChanges(random, d.View))
+			}
+			d.do("unfold", "")
+			link := d.do("link", "").Link
+			require.NoError(t, followed(t, link).Session().Ended(), link)
+			if !strings.HasPrefix(c.Group, "Broken") {
+				require.Nil(t, d.Fall, link)
+			}
+			other := load(t, link, teach.Content{})
+			other.Branches, other.Branch, other.Picture.Name = d.Branches, d.Branch, d.Picture.Name
+			other.Record.Name = d.Record.Name
+			require.Equal(t, d.View, other.View, link)
+		}
+	}
+}
+
+// clickOnChanges is click, with the calls that take no value, and with waves that let calls end.
+func clickOnChanges(random *rand.Rand, v *teach.View) teach.Request {
+	call, card := v.Calls[random.IntN(len(v.Calls))], v.Cards[random.IntN(len(v.Cards))]
+	switch n := random.IntN(8); {
+	case n == 0 && !call.Payload:
+		return teach.Request{Op: "order", Text: card.Name + " " + call.Name + "s"}
+	case n < 3:
+		return teach.Request{Op: "wave"}
+	}
+	return click(random, v)
+}
+
+func followed(t *testing.T, fragment string) *teach.Run {
+	t.Helper()
+	link, err := teach.ParseLink(fragment)
+	require.NoError(t, err)
+	r, err := teach.Library{}.Follow(link)
+	require.NoError(t, err)
+	return r
+}
+
+// TestAnExportedTestOfCASPaxosRuns runs the test, and then runs it with the mistake mended.
+func TestAnExportedTestOfCASPaxosRuns(t *testing.T) {
+	d, dir := twoAnswers(t), t.TempDir()
+	files := d.do("export", "test").Files
+	run := func(variant string) (string, error) {
+		for _, f := range files {
+			text := strings.ReplaceAll(f.Text, d.Variant, variant)
+			require.NoError(t, os.WriteFile(filepath.Join(dir, f.Name), []byte(text), 0o644))
+		}
+		test := filepath.Join(dir, "schedule_test.go")
+		out, err := exec.CommandContext(t.Context(), "go", "test", "-v", test).CombinedOutput()
+		return string(out), err
+	}
+	out, err := run(d.Variant)
+	require.NoError(t, err, out)
+	require.Contains(t, out, followed(t, d.do("link", "").Link).Session().Fallen()[0].Property)
+
+	out, err = run("caspaxos")
+	require.Error(t, err, out)
+	require.Contains(t, out, `the property that falls is ""`)
+}

@@ -1,0 +1,110 @@
+package teach_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/sim"
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+// menuOfChanges lists the versions of CASPaxos in the page's menu.
+func menuOfChanges() []teach.Composition {
+	all := new(teach.Desk).Handle(teach.Request{Op: "load"}).Compositions
+	return slices.DeleteFunc(all, func(c teach.Composition) bool {
+		return !strings.HasSuffix(c.Group, "CASPaxos")
+	})
+}
+
+// atItsLevel is the text that opens a composition at the level all, or at its only level.
+func atItsLevel(name string) string {
+	if only, _ := (teach.Library{}).Setting(name); only != "" {
+		return name + " " + string(only)
+	}
+	return name + " all"
+}
+
+// twoAnswers is a run in which p3 takes its own promise for a quorum, and misses X.
+func twoAnswers(t *testing.T) *desk {
+	t.Helper()
+	d := open(t, "caspaxos/one-promise register", "cut p3 |", "p1 appends X", "...", "p3 appends Y", "mend",
+		"...")
+	require.NotNil(t, d.Fall)
+	return d
+}
+
+func TestCASPaxosRefusesSettingsThatMeanNothing(t *testing.T) {
+	d := load(t, "run=caspaxos", teach.Content{})
+	require.Equal(t, sim.LevelRegister, d.Level)
+	require.True(t, d.OneLevel)
+	require.False(t, d.Elects || d.Lies)
+	for fragment, expected := range map[string]string{
+		"run=caspaxos&level=all":                       "expected the level register",
+		"run=caspaxos/one-promise&level=leader":        "expected the level register",
+		"run=caspaxos&level=register&disks=3":          "3 shared disks: expected none",
+		"run=caspaxos&level=register&window=2":         "a window of 2: expected none",
+		"run=caspaxos/no-such-mistake&level=consensus": "retries-blindly",
+	} {
+		require.Contains(t, d.try(teach.Request{Op: "visit", Text: fragment}).Notice, expected, fragment)
+	}
+	require.False(t, open(t, "paxos register").OneLevel)
+}
+
+func TestCASPaxosOffersOnlyThePossibleCalls(t *testing.T) {
+	grows := func(d *desk) bool {
+		return slices.ContainsFunc(d.Calls, func(c sim.Call) bool { return c.Name == "grow" })
+	}
+	require.False(t, grows(open(t, "caspaxos register")))
+
+	d := open(t, "caspaxos=3 register", "p1 appends X")
+	require.True(t, grows(d))
+	require.NotEmpty(t, d.Cards[0].Refuses["read"], "its append is open")
+	require.Empty(t, d.Cards[1].Refuses["read"])
+	require.Contains(t, d.Cards[4].Refuses["read"], "no member")
+
+	d.orders("...", "p2 grows", "...")
+	require.False(t, grows(d))
+	require.Empty(t, d.Cards[4].Refuses["read"])
+}
+
+func TestNoSearchWhereItFindsNothing(t *testing.T) {
+	d := open(t, "caspaxos/removed-at-a-quorum register")
+	require.False(t, d.Hunted)
+	require.Contains(t, d.try(teach.Request{Op: "hunt", Text: d.do("link", "").Link}).Notice, "by hand")
+	require.True(t, open(t, "broken/minority consensus").Hunted)
+}
+
+func TestExportsOfCASPaxos(t *testing.T) {
+	d := twoAnswers(t)
+	for kind, expected := range map[string]string{
+		"slide": "<svg", "slides": "<svg", "diagram": "caspaxos/one-promise", "trace": "violation",
+		"shiviz": "p3",
+	} {
+		require.Contains(t, d.do("export", kind).Files[0].Text, expected, kind)
+	}
+
+	other := open(t, "paxos all")
+	other.do("import", d.do("export", "schedule").Files[0].Text)
+	require.Equal(t, d.do("link", "").Link, other.do("link", "").Link)
+
+	other.do("adopt", d.do("shorten", d.do("link", "").Link).Link)
+	require.NotNil(t, other.Fall)
+	require.Less(t, other.Event, d.Event)
+
+	folder := fstest.MapFS{}
+	for _, f := range d.do("export", "story").Files {
+		folder["mine/"+f.Name] = &fstest.MapFile{Data: []byte(f.Text)}
+	}
+	drafts, err := stories.Read(folder)
+	require.NoError(t, err)
+	scenes, err := teach.Library{}.Stage(drafts[0])
+	require.NoError(t, err)
+	last := scenes[len(scenes)-1]
+	last.Run.Seek(last.To)
+	require.NotEmpty(t, last.Run.Session().Fallen())
+}
