@@ -170,7 +170,7 @@ export interface Card {
   queued?: number;
   unsynced?: number;
   cut?: string[];
-  refuses?: { [call: string]: string };
+  refuses?: globalThis.Record<string, string>;
 }
 export interface Square {
   instance: number;
