@@ -1,16 +1,67 @@
 package teach
 
-const changeLines = `Proposer
-Pick a round k of its own, never used before. Send READ(k) to all copies | READ
-s = the state of the highest round in a quorum of ackREADs | receive:ackREAD return:read
-!Send WRITE(k, f(s)). A read writes s back | WRITE
-Answer after a quorum of ackWRITEs | receive:ackWRITE answers
-!After its own write, go on from that state without a READ, until a nack |
-!After a nack, read again. Apply f only if s lacks the mark of each earlier attempt | abort
-` + classicCopy + `Collector
-!Write the tombstone to all copies, not only to a quorum | INSTALL
-!All proposers forget the key, go above its round, and get older. An open attempt keeps the key | ` +
-	`ADVANCE ADVANCED
-!All copies refuse younger proposers | FORBID FORBIDDEN
-!Then each removes that very tombstone, unless it has promised a later round | REMOVE REMOVED
+import (
+	"slices"
+
+	"paxon/sim"
+)
+
+// The lines of CASPaxos for one key, in the form of protocols.go. They leave out the faster read and the
+// filling of holes, which the page does not run. TestEachMistakeOfCASPaxosBreaksARule holds them against the
+// gallery of broken parts.
+const (
+	changeLines = `Proposer, for one function f at a time
+Pick a round k of its own, never used before, even after a crash. Send READ(k) to all copies | READ
+s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
+!Send WRITE(k, f(s)). A read has f(s) = s, and writes too, unless it has found nothing | WRITE
+Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
+!Then cache that state as s. The next f may skip the READ, in the next turn of k: no round lies between | ` +
+		`answers
+!After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort
+!A change puts its mark into the state, and keeps the marks of other proposers |
+!If s has the mark of any earlier attempt at f, write s unchanged, and answer that attempt's result |
+!After a crash, give f up, and drop the cache |
+` + classicCopy
+
+	collectorLines = `Collector, each step after all have fsynced the one before
+!If a READ in a round t finds a tombstone, write it back to all copies, not only to a quorum |
+!On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t | ` +
+		`ADVANCE ADVANCED
+!If a proposer has sent a change that it has not answered, the tombstone stays, with its marks |
+!On FORBID, each copy refuses what was sent at a lower age, and if empty, all rounds up to t | ` +
+		`FORBID FORBIDDEN YOUNGER
+!On REMOVE, each copy removes the tombstone of t, unless it has seen a higher round | REMOVE REMOVED
 `
+
+	memberLines = `Members
+!Agree on one configuration for each epoch. Copies refuse messages of other epochs | MEMBERS ackMEMBERS
+!Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
+!An epoch is in force once its quorums, and a member of each former quorum, have fsynced it | ` +
+		`INSTALL INSTALLED
+!After that, bring each answered state to a quorum for a WRITE. Only then begin the next epoch |
+!For that, write the state back. Or a newcomer begins empty, and fetches state, round and floor ` +
+		`from a quorum for a READ | PULL PAGE CATCH CAUGHT
+!The rounds of an epoch are above all that a quorum has promised two or more epochs before |
+!In a new epoch, proposers drop their caches, and begin again. One that was no member gives f up |
+!A new epoch ends each collection, and none begins until the change is complete |
+`
+)
+
+// changeRules is the lines of a run of CASPaxos. A story has those for deletion and for members only if its
+// run has such a call.
+func (r *Run) changeRules(inStory bool) string {
+	interventions := r.session.Schedule().Interventions
+	needs := func(calls ...string) bool {
+		return !inStory || slices.ContainsFunc(interventions, func(i sim.Intervention) bool {
+			return slices.Contains(calls, i.Message)
+		})
+	}
+	text := changeLines
+	if needs("delete", "collect") {
+		text += collectorLines
+	}
+	if needs("grow") {
+		text += memberLines
+	}
+	return text
+}

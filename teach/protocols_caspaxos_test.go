@@ -1,0 +1,69 @@
+package teach
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"paxon/caspaxos/caspaxostest/broken"
+)
+
+// rulesAgainstMistakes has, for each broken CASPaxos, the words of the panel that rule it out.
+func rulesAgainstMistakes() map[string]string {
+	return map[string]string{
+		"cached-over-conflict":     "drop the cache, and begin again with a READ",
+		"disjoint-quorums":         "Each quorum for a READ meets each for a WRITE",
+		"one-promise":              "a quorum of ackREADs for k",
+		"minority-accepts":         "Answer after a quorum of ackWRITEs",
+		"retries-blindly":          "If s has the mark of any earlier attempt at f, write s unchanged",
+		"reads-without-writing":    "A read has f(s) = s, and writes too",
+		"rounds-restart":           "never used before, even after a crash",
+		"no-age-check":             "refuses what was sent at a lower age",
+		"no-fast-forward":          "only in rounds above t",
+		"collection-by-value":      "removes the tombstone of t",
+		"removed-while-promised":   "of t, unless it has seen a higher round",
+		"removed-at-a-quorum":      "to all copies, not only to a quorum",
+		"collected-in-doubt":       "a change that it has not answered, the tombstone stays",
+		"floor-let-in":             "if empty, all rounds up to t",
+		"added-not-awaited":        "each step after all have fsynced the one before",
+		"one-key-rescan":           "Only then begin the next epoch",
+		"prepare-first":            "bring each answered state to a quorum for a WRITE",
+		"no-epoch-check":           "Copies refuse messages of other epochs",
+		"empty-learner":            "fetches state, round and floor",
+		"pulls-once":               "After that, bring each answered state",
+		"pulls-since-last-page":    "After that, bring each answered state",
+		"moments-outlive-restarts": "After that, bring each answered state",
+		"keeps-copies":             "a newcomer begins empty",
+		"keeps-while-away":         "One that was no member gives f up",
+	}
+}
+
+// mistakesBeyondThePanel has, by their subject, the broken parts on which the panel has no rule.
+func mistakesBeyondThePanel() map[string][]string {
+	return map[string][]string{
+		"progress": {
+			"silent-recovery", "never-removes", "never-caught-up", "never-asks", "keeps-tombstones", "mute",
+		},
+		"the faster read":        {"late-answers", "shows-undurable"},
+		"the filling of holes":   {"never-fills", "fills-collected"},
+		"several keys":           {"lists-less"},
+		"several administrators": {"stale-edit"},
+		"the interface in Go":    {"completes-twice", "synchronous", "refuses", "panics", "chance"},
+	}
+}
+
+// A new mistake in the gallery may show a rule that the panel lacks. A shorter rule may let an old one in.
+func TestEachMistakeOfCASPaxosBreaksARule(t *testing.T) {
+	var gallery, judged []string
+	for _, part := range broken.Parts() {
+		gallery = append(gallery, part.Name)
+	}
+	for mistake, words := range rulesAgainstMistakes() {
+		assert.Contains(t, changeLines+collectorLines+memberLines, words, mistake)
+		judged = append(judged, mistake)
+	}
+	beyond := slices.Concat(slices.Collect(maps.Values(mistakesBeyondThePanel()))...)
+	assert.ElementsMatch(t, gallery, slices.Concat(judged, beyond))
+}
