@@ -62,7 +62,8 @@ for the browser, and opens on its first season.`,
 	f.StringArrayVar(&o.Stories, "stories", nil,
 		"add the stories in `DIR`, in place of built-in ones of the same name; repeatable")
 	f.StringVar(&o.Lecture, "lecture", "",
-		"take the lecture from the YAML `FILE`, or the built-in 45, 90, week-1 or week-2 (default 90)")
+		"take the lecture from the YAML `FILE`, or the built-in 45, 90, week-1, week-2 or caspaxos "+
+			"(default 90)")
 	f.StringVar(&o.For, "for", "teachers",
 		"make the page for `READERS`: teachers, or students, who get no notes and no solutions")
 	f.StringVar(&o.URL, "url", "", "let slides and handout link to the page at `URL`")

@@ -150,7 +150,7 @@ func TestTeachMistakes(t *testing.T) {
 		"--url https://example.org/#a":   "expected the address of the page",
 		"--words raft":                   "expected paper or lamport",
 		"#run=paxos&level=all&do=call,r": "the link is incomplete",
-		"--lecture 60":                   "or 45, 90, week-1 or week-2",
+		"--lecture 60":                   "or 45, 90, week-1, week-2 or caspaxos",
 		"--lecture missing":              "no such file",
 		"--lecture lecture.yaml":         "--lecture: lecture.yaml",
 	} {

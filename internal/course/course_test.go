@@ -112,7 +112,7 @@ func TestEachPlanHasOnlyItsOwnSlides(t *testing.T) {
 	require.NoError(t, err)
 	for n, l := range made.Lectures {
 		pages := bytes.Count(files[l.PDF], []byte("/Type /Page\n"))
-		require.Equal(t, []int{5, 2, 2, 2}[n], pages, l.Name)
+		require.Equal(t, []int{5, 2, 2, 2, 2}[n], pages, l.Name)
 		require.Equal(t, pages, l.Parts[len(l.Parts)-1].Page)
 		require.Equal(t, l.Name == stories.MainLecture, l.PDF == Slides)
 	}

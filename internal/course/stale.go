@@ -18,7 +18,7 @@ const (
 // answers. It keeps the present files, and each file that Paxon has not written.
 func RemoveStale(dir string, present map[string][]byte) error {
 	marks := map[string]string{Notes: notesMark}
-	for _, lecture := range []string{"45", "90", "week-1", "week-2"} {
+	for _, lecture := range []string{"45", "90", "week-1", "week-2", "caspaxos"} {
 		marks[slidesOf(lecture)] = pdfMark
 	}
 	for name, mark := range marks {

@@ -26,6 +26,9 @@ func topics() map[string]topic {
 		"parts":     {"The parts", (*deck).parts},
 		"summary":   {"Summary", (*deck).summary},
 		"pause":     {"Pause", (*deck).pause},
+
+		"cas-algorithm": {"The rules of CASPaxos", (*deck).changeAlgorithm},
+		"cas-summary":   {"Summary of CASPaxos", (*deck).changeSummary},
 	}
 }
 

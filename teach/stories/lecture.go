@@ -22,7 +22,10 @@ const (
 
 // Topics lists the slides that a lecture can have beside its stories.
 func Topics() []string {
-	return []string{"problem", "algorithm", "proof", "parts", "summary", "pause", "living", "raft", "log"}
+	return []string{
+		"problem", "algorithm", "proof", "parts", "summary", "pause", "living", "raft", "log",
+		"cas-algorithm", "cas-summary",
+	}
 }
 
 // ReadLecture reads a lecture in YAML, of at most 64 KiB. Its stories must be among the known ones. Errors

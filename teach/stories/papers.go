@@ -54,7 +54,8 @@ type paper struct {
 	teach.Lecture
 	Minutes  int
 	Layers   []layer
-	Rules    []scene.Line
+	Rules    []scene.Line // Of Paxos. There are none if all stories are of CASPaxos.
+	CASPaxos *changeSheet // It is nil unless a story is of CASPaxos.
 	Chapters []chapter
 	Stories  []chapter // The chapters that have one.
 }
@@ -77,7 +78,7 @@ func Papers(library teach.Library, l teach.Lecture, known []teach.Story) (map[st
 // Papers makes handout.html for the students and notes.html for the teacher. Both cover the stories of the
 // lecture, which must be among the known ones. They need no other file.
 func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte, error) {
-	data := paper{Lecture: l, Layers: layers(), Rules: p.Algorithm()}
+	data := paper{Lecture: l, Layers: layers()}
 	for _, part := range l.Parts {
 		c := chapter{Part: part, Begin: data.Minutes, End: data.Minutes + part.Minutes}
 		if part.Slides == "" {
@@ -87,6 +88,12 @@ func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte
 			data.Stories = append(data.Stories, c)
 		}
 		data.Chapters, data.Minutes = append(data.Chapters, c), c.End
+	}
+	if slices.ContainsFunc(data.Stories, runsCASPaxos) {
+		data.CASPaxos = p.changeSheet()
+	}
+	if data.CASPaxos == nil || slices.ContainsFunc(data.Stories, lacksCASPaxos) {
+		data.Rules = p.Algorithm()
 	}
 	return p.render(data)
 }
@@ -148,14 +155,18 @@ type layer struct {
 	Properties []teach.Property
 }
 
+// promises puts properties into the words of the page.
+func promises(properties ...string) (all []teach.Property) {
+	for _, p := range properties {
+		short, promise := teach.Promise(p)
+		all = append(all, teach.Property{Short: short, Promise: promise})
+	}
+	return all
+}
+
 func layers() []layer {
 	of := func(name, job string, properties ...string) layer {
-		l := layer{Name: name, Job: job}
-		for _, p := range properties {
-			short, promise := teach.Promise(p)
-			l.Properties = append(l.Properties, teach.Property{Short: short, Promise: promise})
-		}
-		return l
+		return layer{Name: name, Job: job, Properties: promises(properties...)}
 	}
 	return []layer{
 		of("Round-based register",
@@ -174,8 +185,11 @@ func layers() []layer {
 }
 
 // Algorithm is classic Paxos as the page states it.
-func (p Printer) Algorithm() []scene.Line {
+func (p Printer) Algorithm() []scene.Line { return p.rulesOf("run=paxos&level=consensus") }
+
+// rulesOf is the side panel of the run that a fragment opens.
+func (p Printer) rulesOf(fragment string) []scene.Line {
 	var d teach.Desk
-	d.Handle(teach.Request{Op: "load", Text: "run=paxos&level=consensus"})
+	d.Handle(teach.Request{Op: "load", Text: fragment})
 	return d.Handle(teach.Request{Op: "words", Text: string(p.Words)}).View.Algorithm.Lines
 }

@@ -90,10 +90,10 @@ func Groups(some []teach.Story) []teach.Group {
 // MainLecture is the name of the built-in lecture that a course has unless it names another.
 const MainLecture = "90"
 
-// Lectures returns the built-in lectures: 45 minutes, 90 minutes, and one for each of two weeks. Their
-// stories must be among the known ones.
+// Lectures returns the built-in lectures: 45 minutes, 90 minutes, one for each of two weeks, and one on
+// CASPaxos. Their stories must be among the known ones.
 func Lectures(known []teach.Story) (all []teach.Lecture, _ error) {
-	for _, name := range []string{"45", MainLecture, "week-1", "week-2"} {
+	for _, name := range []string{"45", MainLecture, "week-1", "week-2", "caspaxos"} {
 		file := "lectures/" + name + ".yaml"
 		data, _ := lectures.ReadFile(file) // An empty text is refused below.
 		l, err := ReadLecture(file, data, known)

@@ -73,7 +73,8 @@ func (o *Options) ownStories() (own []teach.Story, _ error) {
 func (o *Options) lecture(known []teach.Story) (l teach.Lecture, _ error) {
 	file, err := os.Open(o.Lecture)
 	if err != nil {
-		return l, cli.Usagef("--lecture: %w: expected a YAML file, or 45, 90, week-1 or week-2", err)
+		return l, cli.Usagef(
+			"--lecture: %w: expected a YAML file, or 45, 90, week-1, week-2 or caspaxos", err)
 	}
 	defer file.Close() //nolint:errcheck // Nothing was written.
 

@@ -19,6 +19,8 @@ const topics: Record<string, string> = {
   parts: "The parts",
   summary: "Summary",
   pause: "Pause",
+  "cas-algorithm": "The rules of CASPaxos",
+  "cas-summary": "Summary of CASPaxos",
 };
 
 const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;

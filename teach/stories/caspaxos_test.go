@@ -1,0 +1,112 @@
+package stories_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+func storiesOfCASPaxos(t *testing.T) []teach.Story {
+	t.Helper()
+	return slices.DeleteFunc(all(t), func(s teach.Story) bool { return s.Group != "CASPaxos" })
+}
+
+// told is a run of a story.
+type told struct {
+	variant, setting string
+	orders           []string // They steer the run, and expect nothing.
+}
+
+func runsOf(s teach.Story) (runs []told) {
+	for _, step := range s.Steps {
+		for _, order := range step.Orders {
+			verb, rest, _ := strings.Cut(order, " ")
+			switch verb {
+			case "open":
+				variant, setting, _ := strings.Cut(rest, " ")
+				runs = append(runs, told{variant: variant, setting: setting})
+			case "expect", "jump", "name":
+			default:
+				last := &runs[len(runs)-1]
+				last.orders = append(last.orders, order)
+			}
+		}
+	}
+	return runs
+}
+
+// interventions are the orders that do more than let the run go on.
+func (r told) interventions() []string {
+	return slices.DeleteFunc(slices.Clone(r.orders), func(order string) bool {
+		return order == "finish" || strings.HasPrefix(order, "until ")
+	})
+}
+
+// fallen carries out the orders on a variant, and counts the properties that have fallen in the end.
+func (r told) fallen(t *testing.T, variant string) int {
+	t.Helper()
+	orders := slices.Concat([]string{"open " + variant + " " + r.setting}, r.orders, []string{"finish"})
+	scenes, err := teach.Library{}.Stage(teach.Story{Name: variant, Steps: []teach.Step{{Orders: orders}}})
+	require.NoError(t, err)
+	return len(scenes[0].Run.Session().Fallen())
+}
+
+func TestOnlyTheMistakeMakesAStoryOfCASPaxosFall(t *testing.T) {
+	var sound []string
+	for _, s := range storiesOfCASPaxos(t) {
+		runs := runsOf(s)
+		n := slices.IndexFunc(runs, func(r told) bool { return strings.Contains(r.variant, "/") })
+		if n < 0 {
+			sound = append(sound, s.Name)
+			continue
+		}
+		t.Run(s.Name, func(t *testing.T) {
+			broken := runs[n]
+			mended, _, _ := strings.Cut(broken.variant, "/")
+			assert.NotZero(t, broken.fallen(t, broken.variant))
+			assert.Zero(t, broken.fallen(t, mended))
+			shown := slices.IndexFunc(runs, func(r told) bool { return r.variant == mended })
+			require.NotEqual(t, -1, shown, "the story lacks the sound run")
+			assert.Equal(t, broken.interventions(), runs[shown].interventions())
+		})
+	}
+	require.Equal(t, []string{"cas-no-leader"}, sound, "the stories without a mistake")
+}
+
+func TestAStoryHasOnlyTheRulesOfCASPaxosThatItNeeds(t *testing.T) {
+	content := &teach.Content{Stories: storiesOfCASPaxos(t)}
+	for fragment, expected := range map[string][]string{
+		"story=cas-retry":             {"Proposer", "Copy"},
+		"story=cas-late-accept":       {"Proposer", "Copy", "Collector"},
+		"story=cas-members":           {"Proposer", "Copy", "Members"},
+		"run=caspaxos&level=register": {"Proposer", "Copy", "Collector", "Members"},
+	} {
+		load := teach.Request{Op: "load", Text: fragment + "&words=paper", Content: content}
+		var roles []string
+		for _, line := range handle(t, &teach.Desk{}, load).View.Algorithm.Lines {
+			role, _, _ := strings.Cut(line.Role, ",")
+			roles = append(roles, role)
+		}
+		assert.Equal(t, expected, slices.Compact(roles), fragment)
+	}
+}
+
+func TestAHandoutHasTheProtocolsOfItsStories(t *testing.T) {
+	ruleOfPaxos := "Decide v"
+	ruleOfCASPaxos := stories.Printer{}.CASPaxos()[2].Text
+	for _, names := range [][]string{{"no-failure"}, {"cas-read"}, {"no-failure", "cas-read"}} {
+		var known []teach.Story
+		for _, name := range names {
+			known = append(known, story(t, name))
+		}
+		handout, _ := papers(t, lectureOf(known...), known)
+		assert.Equal(t, slices.Contains(names, "no-failure"), strings.Contains(handout, ruleOfPaxos), names)
+		assert.Equal(t, slices.Contains(names, "cas-read"), strings.Contains(handout, ruleOfCASPaxos), names)
+	}
+}
