@@ -13,7 +13,7 @@ const (
 	changeLines = `Proposer, for one function f at a time
 Pick a round k of its own, never used before, even after a crash. Send READ(k) to all copies | READ
 s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
-!Send WRITE(k, f(s)). A read has f(s) = s, and writes too, unless it has found nothing | WRITE
+!Send WRITE(k, f(s)). A read has f(s) = s, and writes too, unless all ackREADs are empty | WRITE
 Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 !Then cache that state as s. The next f may skip the READ, in the next turn of k: no round lies between | ` +
 		`answers
@@ -27,7 +27,7 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 !If a READ in a round t finds a tombstone, write it back to all copies, not only to a quorum |
 !On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t | ` +
 		`ADVANCE ADVANCED
-!If a proposer has sent a change that it has not answered, the tombstone stays, with its marks |
+!If a proposer then has sent a change that it has not answered, the tombstone stays, with its marks |
 !On FORBID, each copy refuses what was sent at a lower age, and if empty, all rounds up to t | ` +
 		`FORBID FORBIDDEN YOUNGER
 !On REMOVE, each copy removes the tombstone of t, unless it has seen a higher round | REMOVE REMOVED
@@ -36,11 +36,11 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 	memberLines = `Members
 !Agree on one configuration for each epoch. Copies refuse messages of other epochs | MEMBERS ackMEMBERS
 !Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
-!An epoch is in force once its quorums, and a member of each former quorum, have fsynced it | ` +
+!An epoch is in force once quorums of its own, and a member of each former quorum, have fsynced it | ` +
 		`INSTALL INSTALLED
-!After that, bring each answered state to a quorum for a WRITE. Only then begin the next epoch |
-!For that, write the state back. Or a newcomer begins empty, and fetches state, round and floor ` +
-		`from a quorum for a READ | PULL PAGE CATCH CAUGHT
+!After that, bring the last chosen state to a quorum for a WRITE. Only then begin the next epoch |
+!For that, write the state back. Or a newcomer begins empty, fetches states and floors from a quorum ` +
+		`for a READ, and fsyncs the highest | PULL PAGE CATCH CAUGHT
 !The rounds of an epoch are above all that a quorum has promised two or more epochs before |
 !In a new epoch, proposers drop their caches, and begin again. One that was no member gives f up |
 !A new epoch ends each collection, and none begins until the change is complete |
