@@ -16,6 +16,7 @@ import (
 	"paxon/register"
 	"paxon/sim"
 	"paxon/sim/tell"
+	"paxon/teach/internal/changes"
 	"paxon/tob"
 )
 
@@ -84,6 +85,8 @@ func (r *Run) origin(title, name, text string, cause int) Section {
 	s := Section{Title: title, Head: []string{"stage", "event", "time", "detail"}}
 	if !traced.Parse(text).Noted { // Such a message may share its name with a built-in one.
 		s.Text = cmp.Or(caption.Meaning(name, r.byzantine()), meanings()[name])
+	} else if r.hasChanges() {
+		s.Text = changes.Meaning(name)
 	}
 	s.add("cause", cause, r.turns[cause].at, r.sentence(cause))
 	return s

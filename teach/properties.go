@@ -115,6 +115,10 @@ func (r *Run) worded(p sim.Property) Property {
 		end := max(event, c.columns[c.of[event]].last)
 		shown.Moments = append(shown.Moments, Moment{end, role, r.sentence(end)})
 	}
+	if r.hasChanges() { // The detail tells who answered what. Package tell knows only single decisions.
+		moment("The violation", p.Event)
+		return shown
+	}
 	if len(p.Witnesses) > 1 {
 		moment("The promise", p.Witnesses[0].Event)
 	}

@@ -222,9 +222,9 @@ func (h *history) operations(way []*operation, whole bool) []keys.Operation {
 	for i, o := range h.all {
 		k := keys.Operation{
 			Client: i, Kind: o.kind, Name: o.name(), Expect: o.expect, Call: o.call, Return: o.answer,
-			Answered: o.answer > 0 && o.outcome.Status == caspaxos.Done,
+			Answered: o.answer > 0 && o.outcome.Status == caspaxos.Done, AnyVersion: o.anyVersion,
 		}
-		if !k.Answered && whole {
+		if !k.Answered && whole && !o.anyVersion {
 			k.Took = slices.Contains(way, o)
 			if !k.Took && o.kind != keys.Delete {
 				continue

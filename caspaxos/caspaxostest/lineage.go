@@ -23,6 +23,8 @@ type operation struct {
 	outcome caspaxos.Outcome
 	then    func() // Called once it is answered; may be nil.
 	node    *node  // Of the answer; nil if the key does not exist and the operation did not delete it.
+
+	anyVersion bool // As Watch.AnyVersion.
 }
 
 // name is the end of each value that the operation makes.

@@ -155,6 +155,8 @@ type Watch struct {
 
 	// Only, if not empty, is the only property that is checked.
 	Only string
+	// AnyVersion judges Linearizability by the answered values alone, without their versions and descent.
+	AnyVersion bool
 }
 
 // watched is what was seen of a call. In a moment all calls come before all answers.
@@ -241,6 +243,7 @@ func (w *Watch) judge() {
 	all := make([]*operation, len(w.calls))
 	for i, c := range w.calls {
 		all[i] = c.call.operation()
+		all[i].anyVersion = w.AnyVersion
 		all[i].call = int64(2*c.called*room + i)
 	}
 	for i, c := range w.calls {

@@ -45,6 +45,8 @@ type Operation struct {
 	Version uint64
 	Value   string
 	Fits    bool
+	// AnyVersion says that the caller was not told the version, so Version does not count.
+	AnyVersion bool
 }
 
 func (o Operation) String() string {
@@ -149,6 +151,8 @@ func (s state) told(o *Operation, fits bool) (as state, ok bool) {
 		return s, false
 	case !s.exists:
 		return s, true
+	case o.AnyVersion:
+		return s, o.Value == s.value
 	case o.Value != s.value || o.Version < s.version || s.exact && o.Version != s.version:
 		return s, false
 	}

@@ -1,0 +1,167 @@
+package changes
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/caspaxos"
+	"paxon/process"
+	"paxon/register"
+	"paxon/sim"
+	"paxon/teach/scene"
+)
+
+// Cast is what the stage shows of a process: a note beside its name, and its facts. Their rounds are whole.
+// A fact that does not matter yet, such as the age 0, is left out.
+func Cast(w *sim.World, p process.ID) (note string, facts []scene.Fact) {
+	r := rigOf(w)
+	if r == nil {
+		return "", nil
+	}
+	s := storedBy(w.Host(p))
+	a, _ := w.Host(p).Actor().(*actor)
+	facts = slices.Concat(r.copyFacts(p, s), ageFacts(s.standing), r.cacheFacts(a), r.callFacts(p, a))
+	return r.membership(p, s.standing.Configuration), facts
+}
+
+// Age is such as "age 1": that of the proposer when it sent the requests of a round, which has its short
+// name. It is empty before the first collection.
+func Age(w *sim.World, k register.Round) string {
+	r := rigOf(w)
+	if r == nil || !r.aged {
+		return ""
+	}
+	return fmt.Sprint("age ", r.rounds.ages[k])
+}
+
+// rigOf is the rig of a world. It is nil if all processes are down, and none has stored anything.
+func rigOf(w *sim.World) *rig {
+	for _, p := range w.All() {
+		if a, up := w.Host(p).Actor().(*actor); up {
+			return a.rig
+		}
+		if r := storedBy(w.Host(p)).rig; r != nil {
+			return r
+		}
+	}
+	return nil
+}
+
+// membership says what a process takes itself for. It is empty if all processes are founders.
+func (r *rig) membership(p process.ID, c caspaxos.Configuration) string {
+	if c.Epoch == 0 {
+		c = caspaxos.Initial(r.founders)
+	}
+	switch {
+	case len(r.founders) == len(r.world.All()):
+		return ""
+	case slices.Contains(c.Acceptors(), p):
+		return fmt.Sprint("one of ", len(c.Acceptors()))
+	case slices.Contains(c.Members(), p):
+		return "learner"
+	}
+	return "no member"
+}
+
+// copyFacts shows a copy: its promise, its state, and the marks that matter.
+func (r *rig) copyFacts(p process.ID, s stored) (facts []scene.Fact) {
+	written := r.rounds.short(s.copy.Written)
+	promised := r.rounds.short(s.copy.Read.Max(s.copy.Written))
+	if promised != written {
+		facts = append(facts, scene.Fact{Text: fmt.Sprint("promised ", promised)})
+	}
+	if written.IsZero() {
+		if r.removed[p] {
+			facts = append(facts, scene.Fact{Text: "removed the key"})
+		}
+		return facts
+	}
+	vote := scene.Fact{Text: "accepted", Values: r.calls.tokens(s.copy.Value), After: fmt.Sprint("in ", written)}
+	if s.saving {
+		vote.Text = "saving"
+	}
+	return slices.Concat(facts, []scene.Fact{vote}, r.markFacts(s.copy.Value))
+}
+
+// markFacts shows the marks in a state that decide the last call of a process. Each change leaves a mark, but
+// only that of an attempt in doubt is ever used.
+func (r *rig) markFacts(v register.Value) (facts []scene.Fact) {
+	for _, p := range r.world.All() {
+		c := r.calls.last(p)
+		if c != nil && slices.Contains(c.doubted, markIn(v, p)) {
+			facts = append(facts, c.fact(fmt.Sprintf("mark: %v did", p)))
+		}
+	}
+	return facts
+}
+
+// fact shows a call after some words.
+func (c *call) fact(words string) scene.Fact {
+	f := scene.Fact{Text: words + " " + c.Kind.String()}
+	if hasPayload(c.Kind) {
+		f.Values = []string{c.payload}
+	}
+	return f
+}
+
+// ageFacts shows what collections have left at a process, as a proposer and as an acceptor.
+func ageFacts(s caspaxos.Standing) (facts []scene.Fact) {
+	if s.Age > 0 {
+		facts = append(facts, scene.Fact{Text: ownAge(s)})
+	}
+	if len(s.Ages) > 0 {
+		facts = append(facts, scene.Fact{Text: ageLimit(s)})
+	}
+	return facts
+}
+
+// ownAge is the age of a proposer, and its floor if it has one.
+func ownAge(s caspaxos.Standing) string {
+	if s.Floor == 0 {
+		return fmt.Sprint("age ", s.Age)
+	}
+	return fmt.Sprintf("age %d, floor %d", s.Age, s.Floor)
+}
+
+// ageLimit is the age below which an acceptor refuses a proposer. It names the proposers if their limits
+// differ.
+func ageLimit(s caspaxos.Standing) string {
+	var each []string
+	alike := true
+	for _, a := range s.Ages {
+		each = append(each, fmt.Sprintf("%d for %v", a.Age, a.Process))
+		alike = alike && a.Age == s.Ages[0].Age
+	}
+	if alike {
+		return fmt.Sprint("age limit ", s.Ages[0].Age)
+	}
+	return "age limit " + strings.Join(each, ", ")
+}
+
+// cacheFacts shows the cache of a proposer, and the promise on which it rests. The actor is nil if it is down.
+func (r *rig) cacheFacts(a *actor) []scene.Fact {
+	if a == nil {
+		return nil
+	}
+	tokens := r.calls.tokensOf(a.cached())
+	if tokens == nil {
+		return nil
+	}
+	return []scene.Fact{{Text: "cached", Values: tokens, After: fmt.Sprint("on promise ", r.rounds.short(a.prepared))}}
+}
+
+// callFacts shows the last call of a process. The actor is nil if it is down.
+func (r *rig) callFacts(p process.ID, a *actor) []scene.Fact {
+	switch c := r.calls.last(p); {
+	case c == nil:
+		return nil
+	case a != nil && a.open == c:
+		return []scene.Fact{c.fact("wants to")}
+	case c.answer == 0:
+		return []scene.Fact{c.fact("no answer to")}
+	case c.exists:
+		return []scene.Fact{{Text: "answered", Values: r.calls.letters(c.way), Final: true}}
+	}
+	return []scene.Fact{{Text: "answered " + nothing, Final: true}}
+}

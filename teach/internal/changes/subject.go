@@ -1,0 +1,74 @@
+package changes
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"paxon/caspaxos/caspaxostest"
+	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/seasons"
+	"paxon/sim"
+)
+
+// Name begins the names of all subjects of this package.
+const Name = "caspaxos"
+
+// key is the only key of a run.
+const key = "k"
+
+// flaw breaks the processes of a sound base, or leaves them as they are.
+type flaw func(on caspaxostest.Base) caspaxostest.Factory
+
+// Is says whether a name is of this package. Subject may still refuse it.
+func Is(name string) bool {
+	return name == Name || strings.HasPrefix(name, Name+"/") || strings.HasPrefix(name, Name+"=")
+}
+
+// Subject finds a subject by its name. A run with fewer processes than founders has only founders.
+func Subject(name string) (sim.Subject, error) {
+	founders, err := foundersIn(name)
+	if err != nil {
+		return sim.Subject{}, err
+	}
+	over, err := flawIn(name)
+	if err != nil {
+		return sim.Subject{}, err
+	}
+	v := seasons.Paxos()
+	v.Name = name
+	open := func(w *sim.World) sim.Rig { return newRig(w, over, founders) }
+	return sim.Subject{Variant: v, Rig: open}, nil
+}
+
+// foundersIn is the number of founders in a name, 0 for all processes.
+func foundersIn(name string) (int, error) {
+	head, _, _ := strings.Cut(name, "/")
+	if head == Name {
+		return 0, nil
+	}
+	number, found := strings.CutPrefix(head, Name+"=")
+	founders, err := strconv.Atoi(number)
+	if !found || err != nil || founders < 1 {
+		return 0, fmt.Errorf("%.40q: expected caspaxos, or caspaxos=3 for three founders", name)
+	}
+	return founders, nil
+}
+
+// flawIn is the flaw that a name has after its slash.
+func flawIn(name string) (flaw, error) {
+	_, partName, isBroken := strings.Cut(name, "/")
+	if !isBroken {
+		return func(on caspaxostest.Base) caspaxostest.Factory { return on(seasons.Paxos()) }, nil
+	}
+	part, err := broken.ByName(partName)
+	if err != nil {
+		return nil, err
+	}
+	if slices.Contains(part.Properties, caspaxostest.Deterministic) {
+		return nil, fmt.Errorf("%q does not repeat its runs: expected a part that the page can replay, "+
+			"such as caspaxos/one-promise", name)
+	}
+	return part.Over, nil
+}
