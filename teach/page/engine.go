@@ -115,11 +115,36 @@ func Build(ctx context.Context, dir, pkg string, flags ...string) (e Engine, err
 	if e.Exec, err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return Engine{}, fmt.Errorf("%w: expected a complete Go; %s", err, installGo)
 	}
-	e.notices = noticesOfGo(root)
+	list := []string{"list", "-deps", "-f", "{{with .Module}}{{.Path}} {{.Dir}}{{end}}"}
+	modules, err := runGo(ctx, dir, variables, slices.Concat(list, flags, []string{pkg})...)
+	if err != nil {
+		return Engine{}, fmt.Errorf("list the modules of %s: %w", pkg, err)
+	}
+	e.notices = append(noticesOfGo(root), noticesOfModules(modules)...)
 	return e, nil
 }
 
-// noticesOfGo are those of an engine that no release has built. Paxon's own engine links no other module.
+// noticesOfModules has the licence of each module that has one. Each line names a module and its folder.
+func noticesOfModules(lines string) (notices []byte) {
+	modules := strings.Split(lines, "\n")
+	slices.Sort(modules)
+	for _, module := range slices.Compact(modules) {
+		path, dir, _ := strings.Cut(module, " ")
+		if dir == "" { // A vendored module has no folder.
+			continue
+		}
+		files, _ := fs.Glob(os.DirFS(dir), "LICEN[CS]E*") // The pattern is valid.
+		for _, file := range files {
+			if licence, err := os.ReadFile(filepath.Join(dir, file)); err == nil {
+				notices = fmt.Appendf(notices, "\nThe engine contains parts of %s, which has this licence:\n\n%s",
+					path, licence)
+			}
+		}
+	}
+	return notices
+}
+
+// noticesOfGo begin those of an engine that no release has built.
 func noticesOfGo(root string) []byte {
 	licence, err := os.ReadFile(filepath.Join(root, "LICENSE"))
 	if err != nil { // Some distributions keep it elsewhere.

@@ -16,8 +16,13 @@ func TestBuild(t *testing.T) {
 	dir, temporary := t.TempDir(), t.TempDir()
 	t.Setenv("TMPDIR", temporary)
 	require.NoError(t, os.CopyFS(dir, fstest.MapFS{
-		"go.mod":             {Data: []byte("module mine\n")},
-		"main_js.go":         {Data: []byte("//go:build mine\n\npackage main\n\nfunc main() {}\n")},
+		"go.mod": {Data: []byte("module mine\nrequire other v0.0.0\nreplace other => ./other\n")},
+		"main_js.go": {
+			Data: []byte("//go:build mine\n\npackage main\n\nimport _ \"other\"\n\nfunc main() {}\n"),
+		},
+		"other/go.mod":       {Data: []byte("module other\n")},
+		"other/other.go":     {Data: []byte("package other\n")},
+		"other/LICENSE.md":   {Data: []byte("Copyright Somebody\n")},
 		"wrong/main.go":      {Data: []byte("package main\n\nfunc main() { propose() }\n")},
 		"library/library.go": {Data: []byte("package library\n")},
 	}))
@@ -26,6 +31,7 @@ func TestBuild(t *testing.T) {
 	require.Equal(t, "\x00asm", string(e.Wasm[:4]))
 	require.Contains(t, string(e.Exec), "globalThis.Go = ")
 	require.Regexp(t, "The Go Authors|go.dev/LICENSE", string(e.notices))
+	require.Contains(t, string(e.notices), "other, which has this licence:\n\nCopyright Somebody")
 
 	_, err = Build(t.Context(), dir, "./wrong")
 	require.ErrorContains(t, err, "main.go:3:15: undefined: propose")
