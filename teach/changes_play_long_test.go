@@ -39,11 +39,22 @@ func TestTheSearchJudgesCASPaxos(t *testing.T) {
 	}
 }
 
+// lostUpdate lets a tombstone that is left at p2 win against a later value.
+func lostUpdate() teach.Story {
+	return teach.Story{Name: "cas-lost-update", Steps: []teach.Step{{Orders: []string{
+		"open caspaxos/no-fast-forward register", "p1 sets X", "until p1 answers", "p3 deletes",
+		"until p3 answers", "p3 collects", "until p3 sends REMOVE", "hold REMOVE to p2",
+		"until p3 receives REMOVED from p1", "cut p1 | p2", "p1 sets Y", "until p1 answers", "p2 reads",
+		"until p2 answers",
+	}}}}
+}
+
 // TestAStoryBreaksWhatNoSearchFinds shows that a student can break each mistake of CASPaxos in the menu. It
 // also shows that the menu has each version of the stories.
 func TestAStoryBreaksWhatNoSearchFinds(t *testing.T) {
 	all, err := stories.All()
 	require.NoError(t, err)
+	all = append(all, lostUpdate())
 	falls := map[string]bool{}
 	for _, story := range all {
 		if !strings.HasPrefix(story.Name, "cas-") {
@@ -55,7 +66,7 @@ func TestAStoryBreaksWhatNoSearchFinds(t *testing.T) {
 			scene.Run.Seek(scene.To)
 			name := scene.Run.Link().Schedule.Variant
 			falls[name] = falls[name] || len(scene.Run.Session().Fallen()) > 0
-			assert.Contains(t, teach.Library{}.Names(), name)
+			assert.Contains(t, teach.Library{}.Names(), name, story.Name)
 		}
 	}
 	for _, c := range menuOfChanges() {

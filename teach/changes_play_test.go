@@ -108,3 +108,12 @@ func TestExportsOfCASPaxos(t *testing.T) {
 	last.Run.Seek(last.To)
 	require.NotEmpty(t, last.Run.Session().Fallen())
 }
+
+func TestTheQueuesOfCASPaxosHaveNoLongRounds(t *testing.T) {
+	sections := open(t, "caspaxos register", "p1 appends X").do("explain", "p1").Sections
+	n := slices.IndexFunc(sections, func(s teach.Section) bool { return s.Title == "Retransmission" })
+	require.NotEmpty(t, sections[n].Rows)
+	for _, row := range sections[n].Rows {
+		require.NotRegexp(t, `\d{6}`, row[1])
+	}
+}

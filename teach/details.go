@@ -239,11 +239,20 @@ func (r *Run) queues(p process.ID) Section {
 		}
 		for _, entry := range peer.field("queue").elements() {
 			if body := as[any](entry.field("body")); body != nil {
-				s.add(q, tell.Pretty(fmt.Sprint(body)), due)
+				s.add(q, r.queued(body), due)
 			}
 		}
 	}
 	return s
+}
+
+// queued names a message in a queue. One of CASPaxos gets its short rounds and values only when it is sent.
+func (r *Run) queued(body any) string {
+	text := fmt.Sprint(body)
+	if r.hasChanges() {
+		text, _, _ = strings.Cut(text, "(")
+	}
+	return tell.Pretty(text)
 }
 
 func (r *Run) records(p process.ID) Section {

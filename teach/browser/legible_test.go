@@ -71,10 +71,13 @@ func TestAccessible(t *testing.T) {
 			"story=fast-coordinated&step=6&of=9", "story=generalized-flow&step=4&of=9",
 			"story=cheap&step=6&of=10",
 			fallen + " Every", fallen + " [data-lane=p1]", proposed + " More",
+			newcomers + " [data-lane=p1]", newcomers + " [data-lane=p4]", newcomers + " .variant",
+			retry + "&step=99 Stage",
 		},
 		phone: {
 			duel + "&step=3", collision, "map", fallen + " Menu",
 			fallen + " Every", fallen + " [data-lane=p1]",
+			newcomers + " [data-lane=p1]", retry + "&step=99 Stage",
 		},
 	} {
 		p := open(t, s, site+"#map")

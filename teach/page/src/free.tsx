@@ -1,5 +1,6 @@
 // The head of free play: the choice of the composition, and the first thing to do.
 
+import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
 import { Words } from "./stage";
 import { compositions, leave, offered, order, play, view } from "./state";
@@ -22,23 +23,32 @@ function Variant({ of }: { of: Composition }) {
   );
 }
 
-/** About a dozen variants, and on demand all others by their groups. */
+/**
+ * About a dozen variants, and on demand all others by their groups. If the open variant is in a group with
+ * titles, its relatives come first.
+ */
 function Variants() {
   const [all, setAll] = useState(false);
   const known = compositions.value;
-  const list = (some: Composition[]) => (
+  const titled = known.filter((c) => c.title);
+  const relatives = titled.some((c) => c.name === view.value.variant) ? titled : [];
+  const others = offered.value.filter((c) => !relatives.some((r) => r.name === c.name));
+  const list = (some: Composition[], last?: ComponentChild) => (
     <div class="variants">
       {some.map((c) => (
         <Variant key={c.name} of={c} />
       ))}
+      {last}
     </div>
   );
   return (
     <>
-      {list(offered.value)}
-      <Button class="quiet" aria-expanded={all} onClick={() => setAll(!all)}>
-        All {known.length} variants
-      </Button>
+      {list(
+        [...relatives, ...others],
+        <Button class="quiet" aria-expanded={all} onClick={() => setAll(!all)}>
+          All {known.length} variants
+        </Button>,
+      )}
       {all &&
         [...new Set(known.map((c) => c.group))].map((group) => (
           <details key={group}>
@@ -61,12 +71,13 @@ const levels: Record<string, string> = {
 function Work() {
   const { calls, cards, value, processes, seen, stage } = view.value;
   const call = calls?.find((c) => c.Payload && !c.To);
-  const up = cards.slice(0, processes).filter((c) => !c.down && !c.refuses?.[call?.Name ?? ""]);
+  const up = cards.slice(0, processes).filter((c) => !c.down);
   const takers = [/client/, /proposer|server|main/, /^/].map((role) =>
     up.filter((c) => role.test(c.role ?? "")),
   );
   const among = takers.find((list) => list.length > 0) ?? [];
-  const card = among[Math.max(0, "XYZW".indexOf(value)) % among.length];
+  const turn = Math.max(0, "XYZW".indexOf(value)) % among.length;
+  const card = [...among.slice(turn), ...among].find((c) => !c.refuses?.[call?.Name ?? ""]);
   if (!call || !card) return null;
   const start = () => {
     order(`${card.name} ${call.Name}s ${JSON.stringify(value)}`);
