@@ -30,11 +30,11 @@ func (d *deck) changeAlgorithm() {
 // changeSummary has the rules for deletion and members, and what each story has shown.
 func (d *deck) changeSummary() {
 	d.rules("The rules of deletion", "Collector", "A deletion writes a tombstone to a quorum. "+
-		"A collection removes it later. A proposer's age counts its collections.")
+		"A collection removes it later, in these steps.")
 	d.rules("The rules for new members", "Members", "A configuration lists the members and the quorums. "+
 		"Its number is its *epoch*.")
 	d.table("Summary of CASPaxos", "One register changes by functions, with no log and no leader.",
-		[]float64{0.32, 0.68},
+		[]float64{0.35, 0.65},
 		[]string{"", ""},
 		[]string{"*A cache needs its promise.*", "After a refusal, a proposer must send a READ again."},
 		[]string{"*A refusal is no failure.*", "Only a mark in the state tells whether the change has happened."},
