@@ -78,8 +78,12 @@ func (l *layout) legend(body string, width float64) *drawn {
 	if l.options.NoLegend {
 		return d
 	}
+	all := signs()
+	if l.hasTurns {
+		all = append(all, turnSign())
+	}
 	x, y := 0.0, 14.0
-	for _, s := range signs() {
+	for _, s := range all {
 		if !strings.Contains(body, s.class) {
 			continue
 		}

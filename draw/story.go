@@ -31,6 +31,7 @@ type story struct {
 	cuts       []*cut
 	marks      []mark
 	rules      []rule
+	hasTurns   bool // The texts have rounds of CASPaxos: see turnBits.
 }
 
 // message is a message with its arrivals. One without any is still in flight at the end.
@@ -164,6 +165,9 @@ func read(events iter.Seq2[sim.TraceEvent, error], o Options) (story, error) {
 
 // tell adds the next event.
 func (t *teller) tell(e sim.TraceEvent) {
+	short := shortTurns(e.Text)
+	t.hasTurns = t.hasTurns || short != e.Text
+	e.Text = short
 	t.now = len(t.times)
 	t.events = append(t.events, e)
 	if e.Event != "send" && e.Event != "lost" || t.events[t.sending].Nanoseconds != e.Nanoseconds {

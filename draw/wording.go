@@ -11,19 +11,23 @@ import (
 // say gives a label its final form.
 func (c *scene) say(text string) string {
 	text = tell.Pretty(text)
+	most := maxLabel
+	if hasTurn(text) {
+		most = maxLabel * 3 / 2 // For the state at its end.
+	}
 	if c.options.Brief {
 		text = c.rounds.Short(text)
 	}
-	most := maxLabel
 	if c.options.Brief && !c.slides {
 		most = 2 * maxLabel // For a history of commands.
 	}
 	return tell.Shorten(c.options.Words.Say(text), most)
 }
 
-// brief is the text of a message or record: short with Options.Brief, and otherwise whole.
+// brief is the text of a message or record: short with Options.Brief, and otherwise whole. A text of CASPaxos
+// has no short form, and ends with its state, so it stays whole.
 func (c *scene) brief(text string) string {
-	if !c.options.Brief {
+	if !c.options.Brief || hasTurn(text) {
 		return text
 	}
 	return c.within(tell.Instance(text)) + tell.Label(text)
