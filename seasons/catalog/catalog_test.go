@@ -105,3 +105,12 @@ func TestVariants(t *testing.T) {
 		require.Equal(t, e.Name, v.Name)
 	}
 }
+
+func TestCASPaxosIsNoVariantButHasCommands(t *testing.T) {
+	for _, asked := range []string{"caspaxos", "CASPaxos", "fall+caspaxos", "caspaxos/one-promise"} {
+		_, err := catalog.ByName(asked)
+		require.ErrorContains(t, err, "--part caspaxos", asked)
+		require.ErrorContains(t, err, "paxon kv", asked)
+		require.NotContains(t, err.Error(), "another program", asked)
+	}
+}

@@ -35,5 +35,11 @@ func (c *Catalog) enumerated() string {
 
 // Expected is the part of the error that says which names exist, and where else to look.
 func (e *UnknownError) Expected() string {
-	return "one of " + e.catalog.Offered() + "; another program, with seasons of its own, may know it"
+	offered := "one of " + e.catalog.Offered()
+	if strings.HasPrefix(strings.ToLower(e.Part), "caspaxos") {
+		return offered + "; CASPaxos has no log, so it is no variant of the broadcast: paxon kv runs it, " +
+			"paxon sim and paxon explore check it with --part caspaxos, " +
+			"and paxon teach --variant caspaxos shows it"
+	}
+	return offered + "; another program, with seasons of its own, may know it"
 }
