@@ -22,7 +22,8 @@ func (m measured) total() (n int64) {
 func (m measured) ranked(rank int64) (ns int64) {
 	for _, bucket := range m.Latencies {
 		ns = bucket[0]
-		if rank -= bucket[1]; rank <= 0 {
+		rank -= bucket[1]
+		if rank <= 0 {
 			break
 		}
 	}
