@@ -130,7 +130,7 @@ func (c *chart) lied(p process.ID) bool {
 	return slices.ContainsFunc(c.open, func(s *span) bool { return s.kind == "liar" && s.process == p })
 }
 
-// tallyOthers fills in the deeds of clients, of shared disks and of Generalized Paxos.
+// tallyOthers fills in the deeds of clients, of shared disks, of Generalized Paxos and of newcomers.
 func (c *chart) tallyOthers(d *deed, e sim.TraceEvent, t traced.Text) {
 	switch {
 	case e.Event == "receive" && t.Name == "ACCEPT!" && e.Reason == "":
@@ -144,6 +144,8 @@ func (c *chart) tallyOthers(d *deed, e sim.TraceEvent, t traced.Text) {
 		d.kind, d.values = answered, textTokens(t.Value)
 	case e.Event == "fact" && t.Name == stable:
 		d.kind, d.values = stable, valuesOf(t)
+	case e.Event == "fact" && t.Name == "fetches":
+		d.kind, d.instance, d.values = accepted, 1, valuesOf(t)
 	case e.Event == "write":
 		c.blocks[e.Message] = e.Text
 	case e.Event == "written":

@@ -23,6 +23,7 @@ func init() {
 		{Names: "answers", Label: "answers nothing", Says: "answers nothing"},
 		{Names: "abandons", Label: "gives up", Says: "gives up its call to {in}"},
 		{Names: "uncollected", Label: "no collection", Says: "begins no new collection"},
+		{Names: "fetches", Label: "fetches: {commands}", Says: "fetches {commands}"},
 		{Names: "grown", Label: "grown", Says: "has added all processes"},
 	})
 }
@@ -40,6 +41,7 @@ type actor struct {
 	invoked           *sim.Observation  // A read or write before its first message, which tells its key.
 	prepared          register.Round    // Of its last prepare of the key.
 	open              *call             // Its call without an answer, or nil.
+	fetching          bool              // It is taking a page with the states of another process.
 }
 
 func options() caspaxos.Options {

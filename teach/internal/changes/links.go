@@ -60,7 +60,9 @@ func (a *actor) Receive(from process.ID, packet retransmit.Packet) {
 	if hasMessage && from != a.self && a.inbox(sender{from, packet.From}).overtaken(packet) {
 		packet.Seq = 0
 	}
+	_, a.fetching = packet.Body.(caspaxos.Page)
 	a.Part.Receive(from, packet)
+	a.fetching = false
 }
 
 func (a *actor) inbox(s sender) *inbox {

@@ -78,6 +78,9 @@ func (a *actor) putCopy(c caspaxos.Cell) (label string) {
 	if sight, took := caspaxostest.TakenOn(c); took {
 		a.see(sight)
 	}
+	if a.fetching && !c.Copy.Written.IsZero() {
+		a.note("fetches(%v,%s)", r.rounds.short(c.Copy.Written), r.batch(c.Copy.Value))
+	}
 	if c.Copy.Written.Less(c.Copy.Read) {
 		return fmt.Sprint("its promise for ", r.rounds.short(c.Copy.Read))
 	}
