@@ -147,7 +147,7 @@ func (l *lanes) drawFlights() {
 }
 
 func (l *lanes) drawMarks() {
-	for _, m := range l.still.Turns {
+	for n, m := range l.still.Turns {
 		if m.Column < l.first {
 			continue
 		}
@@ -161,21 +161,25 @@ func (l *lanes) drawMarks() {
 				l.label(at, false, Label("time-out", nil, ""))
 			}
 		case "decision":
-			l.drawDecisions(at, m)
+			l.drawDecisions(at, n)
 		}
 	}
 }
 
-// drawDecisions draws all values that a node decides in the column of a turn, unless that is done.
-func (l *lanes) drawDecisions(at Point, turn scene.Turn) {
+// drawDecisions draws all values that a node decides in the column of the n-th turn, unless that is done.
+func (l *lanes) drawDecisions(at Point, n int) {
+	turn := l.still.Turns[n]
+	alike := func(t scene.Turn) bool {
+		return t.Kind == turn.Kind && t.Node == turn.Node && t.Column == turn.Column
+	}
+	if slices.ContainsFunc(l.still.Turns[:n], alike) {
+		return
+	}
 	var values []string
-	for _, t := range l.still.Turns {
-		if t.Kind == turn.Kind && t.Node == turn.Node && t.Column == turn.Column {
+	for _, t := range l.still.Turns[n:] {
+		if alike(t) {
 			values = append(values, t.Value)
 		}
-	}
-	if values[0] != turn.Value {
-		return
 	}
 	tokens := Label("", values, "")
 	s := tokens.fitted(Style{Size: 1.1 * l.letter}, 0.96*l.pitch)

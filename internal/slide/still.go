@@ -93,6 +93,9 @@ func (p *Page) Grid(a Area, g scene.Grid, size float64) {
 
 func (p *Page) cell(at Point, width, size float64, c scene.Cell) {
 	small := Style{0.8 * size, Muted, false}
+	if len(c.Values) > 2 { // The gap between two cells must be wider than that between two values.
+		width -= 0.6 * size
+	}
 	switch {
 	case c.State == "promised" && c.Text != "":
 		p.Centre(at, width, small, Label(c.Text, c.Values, ""))
