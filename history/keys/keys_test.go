@@ -117,3 +117,20 @@ func TestOneReason(t *testing.T) {
 		require.Equal(t, first, again)
 	}
 }
+
+func TestAnyVersionJudgesOnlyTheValues(t *testing.T) {
+	for _, c := range []struct {
+		value             string
+		anyVersion, holds bool
+	}{{"a", false, false}, {"a", true, true}, {"b", true, false}} {
+		set := keys.Operation{Kind: keys.Set, Name: "a", Call: 1, Return: 2, Value: "a", Version: 5}
+		read := keys.Operation{Kind: keys.Read, Call: 3, Return: 4, Value: c.value, Version: 1}
+		history := []keys.Operation{set, read}
+		for n := range history {
+			history[n].Answered, history[n].Exists, history[n].AnyVersion = true, true, c.anyVersion
+		}
+		reason, decided := keys.Check(history, 100)
+		require.True(t, decided)
+		require.Equal(t, c.holds, reason == "", "%+v: %s", c, reason)
+	}
+}

@@ -86,8 +86,7 @@ func (r *rig) Prepare(i sim.Intervention) (func(), error) {
 func (a *actor) prepareChange(name, payload string) (func(), error) {
 	n := slices.IndexFunc(kinds(), func(kind keys.Kind) bool { return kind.String() == name })
 	if n < 0 {
-		return nil, fmt.Errorf("the call %.20q: expected append, set, initialise, read, delete, collect or grow",
-			name)
+		return nil, fmt.Errorf("%.20q: expected append, set, initialise, read, delete, collect or grow", name)
 	}
 	kind := kinds()[n]
 	if !hasPayload(kind) {
@@ -120,5 +119,5 @@ func (r *rig) Owed() []sim.Violation {
 	if len(open) == 0 {
 		return nil
 	}
-	return []sim.Violation{{Property: sim.Progress, Detail: strings.Join(open, " ")}}
+	return []sim.Violation{violation(sim.Progress, strings.Join(open, " "))}
 }

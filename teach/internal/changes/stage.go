@@ -77,7 +77,8 @@ func (r *rig) copyFacts(p process.ID, s stored) (facts []scene.Fact) {
 		}
 		return facts
 	}
-	vote := scene.Fact{Text: "accepted", Values: r.calls.tokens(s.copy.Value), After: fmt.Sprint("in ", written)}
+	tokens := r.calls.tokens(s.copy.Value)
+	vote := scene.Fact{Text: "accepted", Values: tokens, After: fmt.Sprint("in ", written)}
 	if s.saving {
 		vote.Text = "saving"
 	}
@@ -139,7 +140,7 @@ func ageLimit(s caspaxos.Standing) string {
 	return "age limit " + strings.Join(each, ", ")
 }
 
-// cacheFacts shows the cache of a proposer, and the promise on which it rests. The actor is nil if it is down.
+// cacheFacts shows the cache of a proposer, and the promise behind it. The actor is nil if it is down.
 func (r *rig) cacheFacts(a *actor) []scene.Fact {
 	if a == nil {
 		return nil
@@ -148,7 +149,8 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 	if tokens == nil {
 		return nil
 	}
-	return []scene.Fact{{Text: "cached", Values: tokens, After: fmt.Sprint("on promise ", r.rounds.short(a.prepared))}}
+	promise := fmt.Sprintf("on promise %d.%v", a.prepared.Number, a.self) // It covers all later turns.
+	return []scene.Fact{{Text: "cached", Values: tokens, After: promise}}
 }
 
 // callFacts shows the last call of a process. The actor is nil if it is down.

@@ -85,7 +85,8 @@ func (a *actor) putCopy(c caspaxos.Cell) (label string) {
 		return fmt.Sprint("its promise for ", r.rounds.short(c.Copy.Read))
 	}
 	r.noteDoubts(c.Copy)
-	return fmt.Sprintf("%s@%v", strings.Join(r.calls.tokens(c.Copy.Value), " "), r.rounds.short(c.Copy.Written))
+	state := strings.Join(r.calls.tokens(c.Copy.Value), " ")
+	return fmt.Sprintf("%s@%v", state, r.rounds.short(c.Copy.Written))
 }
 
 // noteDoubts finds the open calls on whose attempts a rival has built.

@@ -61,10 +61,15 @@ func (v *verdicts) see(p process.ID, s caspaxostest.Sight) {
 		}
 		detail := v.tell(judge.Only, s.Kind)
 		if detail != "" {
-			v.told = append(v.told, sim.Violation{Property: judge.Only, Detail: detail})
+			v.told = append(v.told, violation(judge.Only, detail))
 		}
 		return detail != ""
 	})
+}
+
+// violation has some sentences as its detail. The page adds the last full stop.
+func violation(property, sentences string) sim.Violation {
+	return sim.Violation{Property: property, Detail: strings.TrimSuffix(sentences, ".")}
 }
 
 // tell words a finding after a sight. It is empty if that sight does not show the finding.
@@ -199,6 +204,8 @@ func (v *verdicts) predicate(c *call, withFound bool) string {
 		return "deleted " + v.value(before)
 	case c.Kind == keys.Delete:
 		return "found nothing to delete"
+	case hasPayload(c.Kind) && !c.exists:
+		return fmt.Sprintf("was asked to %s, and answered %s", c.request(), nothing)
 	case c.Kind == keys.Set && withFound:
 		return fmt.Sprintf("found %s, and answered %s", v.value(before), v.value(c.way))
 	}
