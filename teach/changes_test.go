@@ -29,19 +29,16 @@ func TestTheRecordOfCASPaxosShowsWholeAnswers(t *testing.T) {
 }
 
 func TestARoundOfCASPaxosHasATurnAndNoLife(t *testing.T) {
-	d := open(t, "caspaxos register", "p1 appends X", "...", "p1 appends Y", "until p2 sends ackWRITE")
-	shown := fmt.Sprint(d.Scene)
+	d := open(t, "caspaxos register", "p1 appends X", "...", "p1 appends Y", ">")
+	shown := fmt.Sprint(d.Stage)
 	require.Contains(t, shown, "1.p1 turn 2")
 	require.NotRegexp(t, `\d\.p\d\.\d`, shown, "the legend takes a third part for a life")
 }
 
 func TestALateRequestOfCASPaxosShowsItsAge(t *testing.T) {
-	d := open(t, "caspaxos register", "p1 sets X", "until p1 sends WRITE X", "hold WRITE to p3")
-	require.NotContains(t, fmt.Sprint(d.Scene), "age")
-	d.orders("until p1 answers", "p2 deletes", "...", "p2 collects", "...")
-	require.Len(t, d.Scene.Messages, 1)
-	require.Equal(t, "age 0", d.Scene.Messages[0].After)
-	for _, s := range d.do("explain", "p1").Sections {
-		t.Log(len(s.Rows), s.Title, s.Rows[:min(len(s.Rows), 14)])
-	}
+	d := open(t, "caspaxos register", "p1 sets X", "...", "p1 sets Y", "hold WRITE to p3")
+	require.NotContains(t, fmt.Sprint(d.Stage), "age")
+	d.orders("...", "p2 deletes", "...", "p2 collects", "...")
+	require.Len(t, d.Stage.Messages, 1)
+	require.Equal(t, "age 0", d.Stage.Messages[0].After)
 }

@@ -91,15 +91,24 @@ func (r *rig) markFacts(v register.Value) (facts []scene.Fact) {
 	for _, p := range r.world.All() {
 		c := r.calls.last(p)
 		if c != nil && slices.Contains(c.doubted, markIn(v, p)) {
-			facts = append(facts, c.fact(fmt.Sprintf("mark: %v did", p)))
+			facts = append(facts, c.mark())
 		}
 	}
 	return facts
 }
 
-// fact shows a call after some words.
-func (c *call) fact(words string) scene.Fact {
-	f := scene.Fact{Text: words + " " + c.Kind.String()}
+// mark shows the mark of a call. Its words follow the value, because a narrow stage hides those before.
+func (c *call) mark() scene.Fact {
+	words := fmt.Sprint("mark of ", c.at)
+	if !hasPayload(c.Kind) {
+		return scene.Fact{Text: words + ": delete"}
+	}
+	return scene.Fact{Values: []string{c.payload}, After: words}
+}
+
+// wish shows an open call.
+func (c *call) wish() scene.Fact {
+	f := scene.Fact{Text: "wants to " + c.Kind.String()}
 	if hasPayload(c.Kind) {
 		f.Values = []string{c.payload}
 	}
@@ -150,7 +159,7 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 		return nil
 	}
 	promise := fmt.Sprintf("on promise %d.%v", a.prepared.Number, a.self) // It covers all later turns.
-	return []scene.Fact{{Text: "cached", Values: tokens, After: promise}}
+	return []scene.Fact{{Values: tokens, After: "cached"}, {Text: promise}}
 }
 
 // callFacts shows the last call of a process. The actor is nil if it is down.
@@ -159,9 +168,9 @@ func (r *rig) callFacts(p process.ID, a *actor) []scene.Fact {
 	case c == nil:
 		return nil
 	case a != nil && a.open == c:
-		return []scene.Fact{c.fact("wants to")}
+		return []scene.Fact{c.wish()}
 	case c.answer == 0:
-		return []scene.Fact{c.fact("no answer to")}
+		return []scene.Fact{{Text: "never answered"}}
 	case c.exists:
 		return []scene.Fact{{Text: "answered", Values: r.calls.letters(c.way), Final: true}}
 	}

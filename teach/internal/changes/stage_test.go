@@ -11,13 +11,13 @@ import (
 
 func TestTheStageShowsACacheWithItsPromiseUntilARefusalOrACrash(t *testing.T) {
 	p := open(t, "caspaxos", 3, "p1 appends X; finish; p1 appends Y; finish")
-	want := []string{"accepted X Y in 1.p1.2", "cached X Y on promise 1.p1", "answered X Y"}
+	want := []string{"accepted X Y in 1.p1.2", "X Y cached", "on promise 1.p1", "answered X Y"}
 	require.Equal(t, want, p.shown(1))
 	require.Equal(t, []string{"accepted X Y in 1.p1.2"}, p.shown(2))
 	p.do("p2 appends Z; finish")
-	require.Contains(t, p.shown(1), "cached X Y on promise 1.p1")
+	require.Contains(t, p.shown(1), "X Y cached")
 	p.do("p1 appends W; until p1 sends READ")
-	require.NotContains(t, p.shown(1), "cached X Y on promise 1.p1")
+	require.NotContains(t, p.shown(1), "X Y cached")
 	p.do("finish; p1 crashes; p2 crashes; p3 crashes")
 	require.Equal(t, []string{"accepted X Y Z W in 2.p1.1", "answered X Y Z W"}, p.shown(1))
 }
@@ -28,7 +28,7 @@ func TestTheStageShowsAPromiseAboveAVote(t *testing.T) {
 }
 
 func TestTheStageShowsTheMarkOfAnAttemptInDoubt(t *testing.T) {
-	const mark = "mark: p1 did append X"
+	const mark = "X mark of p1"
 	p := open(t, "caspaxos", 3, builtOn)
 	require.Contains(t, p.shown(2), mark)
 	p.do("until p1 answers X")

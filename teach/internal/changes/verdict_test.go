@@ -63,6 +63,6 @@ func TestProgressNamesTheOpenCallUntilACrashEndsIt(t *testing.T) {
 	require.Equal(t, "p1 was asked to append X, and has not answered", owed())
 	p.do("p1 crashes; p1 recovers")
 	require.Empty(t, owed())
-	require.Contains(t, p.shown(1), "no answer to append X")
+	require.Contains(t, p.shown(1), "never answered")
 	p.do("heal; p1 appends Y; until p1 answers Y; finish; expect settled; expect safe")
 }
