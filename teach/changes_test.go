@@ -42,3 +42,11 @@ func TestALateRequestOfCASPaxosShowsItsAge(t *testing.T) {
 	require.Len(t, d.Stage.Messages, 1)
 	require.Equal(t, "age 0", d.Stage.Messages[0].After)
 }
+
+func TestTheFieldsOfCASPaxosAreNotThoseOfTheRig(t *testing.T) {
+	d := open(t, "caspaxos register", "p1 sets X", "...", "p2 crashes")
+	fields := fmt.Sprint(d.do("explain", "p1").Sections)
+	require.Contains(t, fields, "standing.Configuration")
+	require.NotContains(t, fields, "inboxes")
+	require.Contains(t, fmt.Sprint(d.do("explain", "p2").Sections), "X@1.p1.1")
+}

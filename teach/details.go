@@ -54,7 +54,7 @@ func (r *Run) explain(key string) ([]Section, error) {
 			r.copies(p), r.operations(p), r.instances(p), r.detector(p), r.queues(p), r.records(p),
 			{
 				Title: "All fields", Head: []string{"field", "value", "in the paper"},
-				Rows: fieldsOf(r.inside(p)),
+				Rows: fieldsOf(r.parts(p)),
 			},
 		}
 	case notArrow == nil && arrow >= 0 && arrow < len(arrows):

@@ -58,7 +58,7 @@ func (r *rig) build(host *sim.Host) sim.Actor {
 	h := host.Offer()
 	a := &actor{rig: r, self: h.Net.Self(), clock: newClock(h.Clock), inboxes: map[sender]*inbox{}}
 	a.standing = storedBy(host).standing
-	h.Net, h.Store, h.Clock = net{h.Net, a}, store{h.Store, a}, a.clock
+	h.Net, h.Store, h.Clock = net{h.Net, a.show}, store{h.Store, a.put}, a.clock
 	h.Ordered, h.Options = nil, seasons.DefaultOptions()
 	setting := caspaxos.Setting{Initial: caspaxos.Initial(r.founders), Rand: h.Rand}
 	a.Part = r.over(a.base)(h, options(), setting)

@@ -11,20 +11,20 @@ import (
 // message arrives here all the same, as a plain one. The Base travels inside the body, where the simulator
 // does not take it for a reason to call a message ignored.
 
-// net is the network of an actor.
+// net is the network of an actor. It has a function and not the actor, because the page lists all fields that
+// the parts can reach.
 type net struct {
 	process.Net[retransmit.Packet]
-	of *actor
+	show func(p parcel) process.Message
 }
 
 // Send is process.Net.
 func (n net) Send(to process.ID, packet retransmit.Packet) {
 	m, hasMessage := packet.Body.(caspaxos.Message)
 	if hasMessage {
-		n.of.sent++
-		packet.Body = n.of.show(parcel{m, packet.Base})
+		packet.Body = n.show(parcel{m, packet.Base})
 	}
-	if to != n.of.self {
+	if to != n.Self() {
 		packet.Base = 0
 	}
 	n.Net.Send(to, packet)

@@ -48,8 +48,9 @@ func (p parcel) folded(name, detail string) labelled {
 	return m
 }
 
-// show gives a message its text.
+// show counts a message that leaves, and gives it its text.
 func (a *actor) show(p parcel) process.Message {
+	a.sent++
 	switch m := p.message.(type) {
 	case caspaxos.Ask:
 		if m.Key != key {

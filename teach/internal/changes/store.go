@@ -24,29 +24,34 @@ func (r record) String() string { return "record(" + r.label + ")" }
 // Look tells the page the label.
 func (r record) Look() process.Look { return process.Look{Label: r.label} }
 
-// store is the stable storage of an actor.
+// store is the stable storage of an actor. It has a function for the same reason as net.
 type store struct {
 	process.Store
-	of *actor
+	put func(of process.Record) record
 }
 
 // Put is process.Store.
 func (s store) Put(space process.Space, slot uint64, of process.Record, done func()) {
-	r := record{of: of, label: "the members", rig: s.of.rig}
-	switch of := of.(type) {
-	case caspaxos.Standing:
-		r.label = s.of.putStanding(of)
-	case caspaxos.Cell:
-		if isOfKey(of) {
-			r.label = s.of.putCopy(of)
-		}
-	}
-	s.Store.Put(space, slot, r, done)
+	s.Store.Put(space, slot, s.put(of), done)
 }
 
 // Stored is process.Store.
 func (s store) Stored(space process.Space, yield func(slot uint64, r process.Record) bool) {
 	s.Store.Stored(space, func(slot uint64, r process.Record) bool { return yield(slot, r.(record).of) })
+}
+
+// put notes a record, and gives it its label.
+func (a *actor) put(of process.Record) record {
+	r := record{of: of, label: "the members", rig: a.rig}
+	switch of := of.(type) {
+	case caspaxos.Standing:
+		r.label = a.putStanding(of)
+	case caspaxos.Cell:
+		if isOfKey(of) {
+			r.label = a.putCopy(of)
+		}
+	}
+	return r
 }
 
 // isOfKey says whether a cell is the copy of the key, or its removal.
