@@ -28,8 +28,8 @@ func TestAVerdictTellsWhoAnsweredWhat(t *testing.T) {
 			"p1 was asked once to append X. p1 answered X Y X. That change was applied twice",
 		},
 		{
-			"no-age-check", outlived + "; now WRITE X to p3; p3 reads; until p3 answers", caspaxostest.Removal,
-			"p2 deleted X. Later p3 answered X",
+			"no-age-check", outlived + "; now WRITE X to p3; p3 reads; until p3 answers",
+			caspaxostest.Removal, "p2 deleted X. Later p3 answered X",
 		},
 		{
 			"rounds-restart", "p1 sets X; until p1 sends WRITE X; lose WRITE to p3; p1 crashes;" +
