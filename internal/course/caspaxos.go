@@ -19,7 +19,7 @@ func (d *deck) changeAlgorithm() {
 		"By induction, each higher round m writes a state that was made from s.", []float64{0.3, 0.7},
 		[]string{"", ""},
 		[]string{"*Quorums meet.*", "Some copy accepts s in round k, and answers the READ of round m."},
-		[]string{"*A promise binds.*", "That copy has accepted s first, so it reports round k or a higher one."},
+		[]string{"*A promise binds.*", "That copy has accepted s first, so it reports k or a higher round."},
 		[]string{"*The highest round wins.*", "Its state is s, or was made from s. Round m applies f to it."},
 		[]string{
 			"*A cache skips no round.*",
@@ -37,7 +37,7 @@ func (d *deck) changeSummary() {
 		[]float64{0.35, 0.65},
 		[]string{"", ""},
 		[]string{"*A cache needs its promise.*", "After a refusal, a proposer must send a READ again."},
-		[]string{"*A refusal is no failure.*", "Only a mark in the state tells whether the change has happened."},
+		[]string{"*A refusal is no failure.*", "A mark in the state tells whether the change has happened."},
 		[]string{"*A read writes.*", "A state may be answered only once a quorum has it."},
 		[]string{"*A removal needs all.*", "All copies get the tombstone, and ages refuse late messages."},
 		[]string{"*New copies need the state.*", "Empty ones could form a quorum that has never seen it."})
