@@ -33,7 +33,9 @@ func runsCASPaxos(c chapter) bool {
 		variant, is := strings.CutPrefix(order, "open ")
 		return is && changes.Is(variant)
 	}
-	return slices.ContainsFunc(c.Steps, func(s teach.Step) bool { return slices.ContainsFunc(s.Orders, opens) })
+	return slices.ContainsFunc(c.Steps, func(s teach.Step) bool {
+		return slices.ContainsFunc(s.Orders, opens)
+	})
 }
 
 func lacksCASPaxos(c chapter) bool { return !runsCASPaxos(c) }
