@@ -69,15 +69,15 @@ func TestStartAtANewRun(t *testing.T) {
 		return cli.Program{Catalog: c}
 	}
 	for want, o := range map[string]Options{
-		"":                                     {},
-		"run=paxos&level=consensus&n=5":        {Processes: 5, Given: []string{"processes"}},
-		"run=fall+spring&level=all":            {Variant: "spring+fall"},
-		"run=caspaxos&level=register":          {Variant: "caspaxos"},
-		"run=caspaxos%3D3&level=register&n=5":  {Variant: "caspaxos=3"},
-		"run=caspaxos/mute&level=register":     {Variant: "caspaxos/mute", Level: "register"},
-		"run=fall&level=leader":                {Variant: "fall", Level: "leader", Program: with(2, 1)},
-		"run=weighted%3D2.1.1.1&level=all&n=4": {Program: with(2, 1, 1, 1)},
-		"run=weighted%3D2.1&level=all&n=2":     {Program: with(2, 1)},
+		"":                                        {},
+		"run=paxos&level=consensus&n=5":           {Processes: 5, Given: []string{"processes"}},
+		"run=fall+spring&level=all":               {Variant: "spring+fall"},
+		"run=caspaxos&level=register":             {Variant: "caspaxos"},
+		"run=caspaxos%3D3&level=register&n=5":     {Variant: "caspaxos=3"},
+		"run=caspaxos/one-promise&level=register": {Variant: "caspaxos/one-promise", Level: "register"},
+		"run=fall&level=leader":                   {Variant: "fall", Level: "leader", Program: with(2, 1)},
+		"run=weighted%3D2.1.1.1&level=all&n=4":    {Program: with(2, 1, 1, 1)},
+		"run=weighted%3D2.1&level=all&n=2":        {Program: with(2, 1)},
 	} {
 		fragment, err := o.start(nil)
 		require.NoError(t, err)

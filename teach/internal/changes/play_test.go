@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/caspaxos/caspaxostest/broken"
 	"paxon/process"
 	"paxon/sim"
 	"paxon/teach"
@@ -21,8 +22,12 @@ type play struct {
 func open(t *testing.T, name string, processes int, orders ...string) play {
 	t.Helper()
 	u, err := changes.Subject(name)
+	if part, unknown := broken.ByName(strings.TrimPrefix(name, "caspaxos/")); err != nil && unknown == nil {
+		u, err = changes.OfGallery(part), nil
+	}
 	require.NoError(t, err)
-	r, err := teach.Library{}.Open(sim.NewSchedule(u.Variant, sim.LevelRegister, processes))
+	library := teach.Library{Subjects: []sim.Subject{u}}
+	r, err := library.Open(sim.NewSchedule(u.Variant, sim.LevelRegister, processes))
 	require.NoError(t, err)
 	p := play{r, t}
 	p.do(orders...)

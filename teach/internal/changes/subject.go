@@ -2,12 +2,10 @@ package changes
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
 	"paxon/caspaxos/caspaxostest"
-	"paxon/caspaxos/caspaxostest/broken"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -36,10 +34,14 @@ func Subject(name string) (sim.Subject, error) {
 	if err != nil {
 		return sim.Subject{}, err
 	}
+	return subjectOf(name, over, founders), nil
+}
+
+func subjectOf(name string, over flaw, founders int) sim.Subject {
 	v := seasons.Paxos()
 	v.Name = name
 	open := func(w *sim.World) sim.Rig { return newRig(w, over, founders) }
-	return sim.Subject{Variant: v, Rig: open}, nil
+	return sim.Subject{Variant: v, Rig: open}
 }
 
 // foundersIn is the number of founders in a name, 0 for all processes.
@@ -62,13 +64,5 @@ func flawIn(name string) (flaw, error) {
 	if !isBroken {
 		return func(on caspaxostest.Base) caspaxostest.Factory { return on(seasons.Paxos()) }, nil
 	}
-	part, err := broken.ByName(partName)
-	if err != nil {
-		return nil, err
-	}
-	if slices.Contains(part.Properties, caspaxostest.Deterministic) {
-		return nil, fmt.Errorf("%q does not repeat its runs: expected a part that the page can replay, "+
-			"such as caspaxos/one-promise", name)
-	}
-	return part.Over, nil
+	return mistakeNamed(partName)
 }

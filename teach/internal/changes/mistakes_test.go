@@ -1,0 +1,18 @@
+package changes
+
+import (
+	"reflect"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos/caspaxostest/broken"
+)
+
+func TestTheMistakesHaveTheNamesOfTheGallery(t *testing.T) {
+	for name, over := range mistakes() {
+		part, err := broken.ByName(name)
+		require.NoError(t, err)
+		require.Equal(t, reflect.ValueOf(part.Over).Pointer(), reflect.ValueOf(over).Pointer(), name)
+	}
+}
