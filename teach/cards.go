@@ -100,6 +100,9 @@ func (r *Run) card(p process.ID) Card {
 	if r.subject.Rig != nil || len(s.Calls()) == 0 || !slices.Contains(r.acceptors(), p) {
 		card.Copy = "" // The level or the role has no use for copies.
 	}
+	if r.hasChanges() {
+		card.Copy, card.Volatile = r.changeCopy(p)
+	}
 	if c.dense() && card.Copy != "" { // The copy and the squares share a row.
 		card.Squares = card.Squares[max(0, len(card.Squares)-1):]
 	}

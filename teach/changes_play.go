@@ -1,6 +1,7 @@
 package teach
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -159,4 +160,20 @@ func (r *Run) refusal(p process.ID, c sim.Call) error {
 		i.Payload = r.session.NextValue()
 	}
 	return r.session.Possible(i)
+}
+
+// changeCopy is the copy of a process of CASPaxos, for its card. Volatile says that it is not durable yet.
+func (r *Run) changeCopy(p process.ID) (text string, volatile bool) {
+	_, facts := changes.Cast(r.session.World(), p)
+	var parts []string
+	for _, f := range facts {
+		switch verb, _, _ := strings.Cut(f.Text, " "); verb {
+		case "promised", "removed":
+			parts = append(parts, f.Text)
+		case "accepted", "saving":
+			parts = append(parts, strings.Join(r.fewValues(f.Values), " ")+" "+f.After)
+			volatile = verb == "saving"
+		}
+	}
+	return r.plainly(cmp.Or(strings.Join(parts, ", "), "empty")), volatile
 }

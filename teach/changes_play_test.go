@@ -117,3 +117,15 @@ func TestTheQueuesOfCASPaxosHaveNoLongRounds(t *testing.T) {
 		require.NotRegexp(t, `\d{6}`, row[1])
 	}
 }
+
+func TestACardOfCASPaxosHasItsCopy(t *testing.T) {
+	d := open(t, "caspaxos register", "cut p3 |", "p1 appends X")
+	require.Regexp(t, "^promised 1", d.Cards[0].Copy)
+	for !d.Cards[0].Volatile {
+		d.orders(">")
+	}
+	d.orders("...")
+	require.Regexp(t, "^X in 1", d.Cards[1].Copy)
+	require.False(t, d.Cards[1].Volatile)
+	require.Equal(t, "empty", d.Cards[2].Copy)
+}
