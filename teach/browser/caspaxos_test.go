@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -80,4 +81,13 @@ func TestFreePlayOfCASPaxos(t *testing.T) {
 	p.tap(".variant", "[data-variant='caspaxos/retries-blindly']", "Find it for me")
 	p.await(`document.querySelector(".fall .fallen")`)
 	require.Contains(t, p.text(".fall"), "has fallen")
+}
+
+// TestCASPaxosFits looks at each step of each story of CASPaxos. TestEveryStepFits takes only some in CI.
+func TestCASPaxosFits(t *testing.T) {
+	for _, s := range []screen{{1366, 768, false}, {1024, 768, false}, phone} {
+		found, steps := open(t, s, site+"#map").walk("^cas-")
+		assert.Empty(t, found, s.width)
+		require.NotZero(t, steps)
+	}
 }

@@ -2,9 +2,13 @@
 
 import type { ComponentChildren } from "preact";
 import type { Cell, Goal, Grid, Line } from "./scene";
-import { FactRow, Values, Words } from "./words";
+import { FactRow, Value, Values, Words } from "./words";
 
 const isPromise = (cell: Cell) => cell.state === "promised" && cell.text === undefined;
+
+/** The word is too wide for a cell. */
+const tombstone = { of: "tombstone", sign: "†" };
+const isTombstone = (cell: Cell) => cell.values?.join() === tombstone.of;
 
 /** Says what the signs of a table mean. */
 function Key({ grid }: { grid: Grid }) {
@@ -12,13 +16,15 @@ function Key({ grid }: { grid: Grid }) {
   const bare = cells.some((cell) => isPromise(cell) && !cell.values);
   const outlined = cells.find((cell) => cell.values && (isPromise(cell) || cell.state === "proposed"));
   const term = cells.find((cell) => /^t\d+$/.test(cell.text ?? ""))?.text;
-  if (!bare && !outlined && !term) return null;
+  const buried = cells.some(isTombstone);
+  if (!bare && !outlined && !term && !buried) return null;
   return (
     <tfoot>
       <tr>
         <td colSpan={grid.head.length + 1} class={outlined?.state}>
           {term && <span>{`${term} = term ${term.slice(1)} `}</span>}
           {bare && <span>○ promised </span>}
+          {buried && <span>{`${tombstone.sign} ${tombstone.of} `}</span>}
           {outlined && (
             <span>
               <Values of={outlined.values?.slice(0, 1)} />{" "}
@@ -37,7 +43,7 @@ function Entry({ cell }: { cell: Cell }) {
     <span class="entry" title={cell.state}>
       <span class="spoken">{cell.state} </span>
       {isPromise(cell) ? !cell.values && <span>○</span> : cell.text && <span>{cell.text}</span>}
-      <Values of={cell.values} />
+      {isTombstone(cell) ? <Value {...tombstone} /> : <Values of={cell.values} />}
     </span>
   );
 }

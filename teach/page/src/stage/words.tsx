@@ -17,10 +17,11 @@ export function hue(value?: string): string {
   return `var(--value-${letters.length + (others.indexOf(value) % furtherHues)})`;
 }
 
-export function Value({ of }: { of: string }) {
+/** A value, or a sign in its colour. */
+export function Value({ of, sign }: { of: string; sign?: string }) {
   return (
     <span class="value" style={{ "--hue": hue(of) }}>
-      {of}
+      {sign ?? of}
     </span>
   );
 }
