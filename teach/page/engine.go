@@ -136,8 +136,8 @@ func noticesOfModules(lines string) (notices []byte) {
 		files, _ := fs.Glob(os.DirFS(dir), "LICEN[CS]E*") // The pattern is valid.
 		for _, file := range files {
 			if licence, err := os.ReadFile(filepath.Join(dir, file)); err == nil {
-				notices = fmt.Appendf(notices, "\nThe engine contains parts of %s, which has this licence:\n\n%s",
-					path, licence)
+				const notice = "\nThe engine contains parts of %s, which has this licence:\n\n%s"
+				notices = fmt.Appendf(notices, notice, path, licence)
 			}
 		}
 	}
