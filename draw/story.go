@@ -157,6 +157,8 @@ func read(events iter.Seq2[sim.TraceEvent, error], o Options) (story, error) {
 			return story{}, err
 		}
 		if e.Event != "hand" {
+			e.Text = shortTurns(e.Text)
+			t.hasTurns = t.hasTurns || hasTurn(e.Text)
 			t.tell(e)
 		}
 	}
@@ -165,9 +167,6 @@ func read(events iter.Seq2[sim.TraceEvent, error], o Options) (story, error) {
 
 // tell adds the next event.
 func (t *teller) tell(e sim.TraceEvent) {
-	short := shortTurns(e.Text)
-	t.hasTurns = t.hasTurns || short != e.Text
-	e.Text = short
 	t.now = len(t.times)
 	t.events = append(t.events, e)
 	if e.Event != "send" && e.Event != "lost" || t.events[t.sending].Nanoseconds != e.Nanoseconds {

@@ -10,7 +10,7 @@ import (
 
 // A proposer of CASPaxos has many rounds of one number. Their last part holds its incarnation, and below that
 // a counter of turnBits bits, the turn. That part has 13 digits, which would push the state out of a label.
-// So a picture writes 2.p1.1+4 for the fourth turn of the first incarnation. The trace keeps the digits,
+// So a picture writes 2.p1.1t4 for the fourth turn of the first incarnation. The trace keeps the digits,
 // because saved schedules name their messages by that text.
 const turnBits = 40
 
@@ -18,7 +18,7 @@ const turnBits = 40
 func turnSign() sign {
 	return sign{
 		text: "after a round: the proposer's turn, which orders its rounds of one number",
-		draw: func(c *canvas, y float64) { c.text("legend", "start", 8, y+3, "+4") },
+		draw: func(c *canvas, y float64) { c.text("legend", "start", 8, y+3, "t4") },
 	}
 }
 
@@ -50,14 +50,14 @@ func shortTurnsUnquoted(text string) string {
 		if incarnation == 0 {
 			short.WriteString(strings.TrimSuffix(text, after))
 		} else {
-			fmt.Fprintf(&short, "%s%d.%v.%d+%d", before, k.Number, k.Process, incarnation, turn)
+			fmt.Fprintf(&short, "%s%d.%v.%dt%d", before, k.Number, k.Process, incarnation, turn)
 		}
 		text = after
 	}
 }
 
-// hasTurn says whether a round in a shortened text has a turn.
+// hasTurn says whether the first round in a shortened text has a turn.
 func hasTurn(text string) bool {
 	_, _, after, found := traced.CutRound(text)
-	return found && strings.HasPrefix(after, "+")
+	return found && strings.HasPrefix(after, "t")
 }

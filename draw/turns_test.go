@@ -53,7 +53,7 @@ func TestTurnsOfARealRunAreShort(t *testing.T) {
 	trace := sim.TraceTo(func(e sim.TraceEvent) { events = append(events, e) })
 	caspaxostest.Hunt(caspaxostest.Ours, conformance.Assumptions{}, 1, trace)
 	page := pictureOf(t, events[:200])
-	require.Regexp(t, `prepare\([^)]*,1\.p\d\.1\+\d,`, page)
+	require.Regexp(t, `prepare\([^)]*,1\.p\d\.1t\d,`, page)
 	require.NotRegexp(t, `\.p\d\.\d{4}`, page)
 }
 
