@@ -13,22 +13,22 @@ const (
 	changeLines = `Proposer, for one function f at a time
 Pick a round k of its own, never used before, even after a crash. Send READ(k) to all copies | READ
 s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
-!Send WRITE(k, f(s)). A read has f(s) = s, and writes too, unless all ackREADs are empty | WRITE
+!Send one WRITE(k, f(s)), even if f(s) = s. Skip it only if both are empty, and f has sent none | WRITE
 Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
-!Then cache that state as s. The next f may skip the READ, in the next turn of k: no round lies between | ` +
-		`answers
+!Only then cache the written state as s. The next f may skip the READ, and WRITE in a later turn of k: ` +
+		`no rival's round lies between | answers
 !After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort
-!A change puts its mark into the state, and keeps the marks of other proposers |
+!A change puts its round into the state as its mark, and keeps the marks of other proposers |
 !If s has the mark of any earlier attempt at f, write s unchanged, and answer that attempt's result |
 !After a crash, give f up, and drop the cache |
 ` + classicCopy
 
 	collectorLines = `Collector, each step after all have fsynced the one before
-!If a READ in a round t finds a tombstone, write it back to all copies, not only to a quorum |
-!On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t | ` +
-		`ADVANCE ADVANCED
+!If s is a tombstone, write it back in a round t to all copies, not only to a quorum | ADVANCE
+!On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t: ` +
+		`its floor | ADVANCE ADVANCED
 !If a proposer then has sent a change that it has not answered, the tombstone stays, with its marks |
-!On FORBID, each copy refuses what was sent at a lower age, and if empty, all rounds up to t | ` +
+!After FORBID, each copy refuses what was sent at a lower age, and while empty, all rounds up to t | ` +
 		`FORBID FORBIDDEN YOUNGER
 !On REMOVE, each copy removes the tombstone of t, unless it has seen a higher round | REMOVE REMOVED
 `
@@ -38,12 +38,15 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 !Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
 !An epoch is in force once quorums of its own, and a member of each former quorum, have fsynced it | ` +
 		`INSTALL INSTALLED
-!After that, bring the last chosen state to a quorum for a WRITE. Only then begin the next epoch |
-!For that, write the state back. Or a newcomer begins empty, fetches states and floors from a quorum ` +
-		`for a READ, and fsyncs the highest | PULL PAGE CATCH CAUGHT
-!The rounds of an epoch are above all that a quorum has promised two or more epochs before |
-!In a new epoch, proposers drop their caches, and begin again. One that was no member gives f up |
-!A new epoch ends each collection, and none begins until the change is complete |
+!Each of them reports its highest round. All later epochs use only rounds above these |
+!After that, bring the last chosen state to a quorum for a WRITE. Only then change the quorums again |
+!A newcomer begins empty, even a former member. A read brings it the state. So does a fetch, if each ` +
+		`former quorum for a WRITE is one with it |
+!A fetch takes the highest state and floor of a quorum for a READ, and fsyncs them unless its own are ` +
+		`higher | PULL PAGE CATCH CAUGHT
+!In a new epoch, proposers drop their caches, and begin again. One that may have been no member gives ` +
+		`a sent f up |
+!A new epoch ends each collection. None begins until the last step of the change has the state |
 `
 )
 
