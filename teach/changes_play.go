@@ -73,9 +73,13 @@ func changeMenu() []changeEntry {
 	}
 }
 
-// changeCompositions is changeMenu for the page. The first one is the plain CASPaxos.
-func changeCompositions() (all []Composition) {
+// changeCompositions is changeMenu for the page, without the names that the program has taken.
+// In the zero Library the first one is the plain CASPaxos.
+func (l Library) changeCompositions() (all []Composition) {
 	for _, e := range changeMenu() {
+		if !l.hasChanges(e.name) {
+			continue
+		}
 		c := Composition{Name: e.name, Group: "CASPaxos", Title: e.title, Text: e.text, Level: changeLevel}
 		if strings.Contains(e.name, "/") {
 			c.Group = "Broken: CASPaxos"
@@ -90,8 +94,8 @@ const changeLevel = sim.LevelRegister
 
 // Setting returns the level and the usual number of processes of a composition that has only one level, as
 // CASPaxos has. Both are zero for any other composition.
-func (Library) Setting(variant string) (level sim.Level, processes int) {
-	if !changes.Is(variant) {
+func (l Library) Setting(variant string) (level sim.Level, processes int) {
+	if !l.hasChanges(variant) {
 		return "", 0
 	}
 	head, _, _ := strings.Cut(variant, "/")
@@ -105,9 +109,9 @@ func (Library) Setting(variant string) (level sim.Level, processes int) {
 }
 
 // checkChanges refuses the settings that mean nothing in a run of CASPaxos.
-func checkChanges(s sim.Schedule) error {
+func (l Library) checkChanges(s sim.Schedule) error {
 	switch {
-	case !changes.Is(s.Variant):
+	case !l.hasChanges(s.Variant):
 		return nil
 	case s.Level != changeLevel:
 		return fmt.Errorf("%s at the level %.20q: expected the level %s, because CASPaxos has no log and "+

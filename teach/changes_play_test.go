@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/teach"
 	"paxon/teach/stories"
@@ -128,4 +130,25 @@ func TestACardOfCASPaxosHasItsCopy(t *testing.T) {
 	require.Regexp(t, "^X in 1", d.Cards[1].Copy)
 	require.False(t, d.Cards[1].Volatile)
 	require.Equal(t, "empty", d.Cards[2].Copy)
+}
+
+func TestAProgramKeepsItsOwnCompositionNamedCASPaxos(t *testing.T) {
+	same := func(v seasons.Variant) seasons.Variant { return v }
+	own, err := catalog.New(seasons.Season{Name: "caspaxos", Assumes: "nothing", Apply: same})
+	require.NoError(t, err)
+	variant, err := own.ByName("caspaxos")
+	require.NoError(t, err)
+	for _, library := range []teach.Library{{Catalog: own}, {Subjects: []sim.Subject{{Variant: variant}}}} {
+		d := open(t, "paxos all")
+		d.desk.Library = library
+		d.do("open", "caspaxos consensus")
+		d.orders("p1 proposes X", "...")
+		require.NotContains(t, d.Algorithm.Title, "CASPaxos")
+		require.False(t, d.OneLevel)
+		names := library.Names()
+		slices.Sort(names)
+		require.Equal(t, names, slices.Compact(slices.Clone(names)))
+		d.do("open", "caspaxos/one-promise register")
+		require.True(t, d.OneLevel)
+	}
 }

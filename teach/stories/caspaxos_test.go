@@ -100,13 +100,16 @@ func TestAStoryHasOnlyTheRulesOfCASPaxosThatItNeeds(t *testing.T) {
 func TestAHandoutHasTheProtocolsOfItsStories(t *testing.T) {
 	ruleOfPaxos := "Decide v"
 	ruleOfCASPaxos := stories.Printer{}.CASPaxos()[2].Text
-	for _, names := range [][]string{{"no-failure"}, {"cas-read"}, {"no-failure", "cas-read"}} {
+	for _, names := range [][]string{
+		{"no-failure"}, {"cas-read"}, {"no-failure", "cas-read"}, {"cas-no-leader"},
+	} {
 		var known []teach.Story
 		for _, name := range names {
 			known = append(known, story(t, name))
 		}
 		handout, _ := papers(t, lectureOf(known...), known)
 		assert.Equal(t, slices.Contains(names, "no-failure"), strings.Contains(handout, ruleOfPaxos), names)
-		assert.Equal(t, slices.Contains(names, "cas-read"), strings.Contains(handout, ruleOfCASPaxos), names)
+		hasChanges := strings.HasPrefix(names[len(names)-1], "cas-")
+		assert.Equal(t, hasChanges, strings.Contains(handout, ruleOfCASPaxos), names)
 	}
 }

@@ -89,10 +89,10 @@ func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte
 		}
 		data.Chapters, data.Minutes = append(data.Chapters, c), c.End
 	}
-	if slices.ContainsFunc(data.Stories, runsCASPaxos) {
+	if slices.ContainsFunc(data.Stories, p.runsCASPaxos) {
 		data.CASPaxos = p.changeSheet()
 	}
-	if data.CASPaxos == nil || slices.ContainsFunc(data.Stories, lacksCASPaxos) {
+	if data.CASPaxos == nil || slices.ContainsFunc(data.Stories, p.lacksCASPaxos) {
 		data.Rules = p.Algorithm()
 	}
 	return p.render(data)

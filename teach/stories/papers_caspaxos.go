@@ -28,14 +28,22 @@ func (p Printer) changeSheet() *changeSheet {
 func (p Printer) CASPaxos() []scene.Line { return p.rulesOf("run=" + changes.Name + "&level=register") }
 
 // runsCASPaxos says whether a story opens a run of CASPaxos, sound or broken.
-func runsCASPaxos(c chapter) bool {
+func (p Printer) runsCASPaxos(c chapter) bool {
+	library := p.Library
+	if c.Standard {
+		library = teach.Library{}
+	}
 	opens := func(order string) bool {
-		variant, is := strings.CutPrefix(order, "open ")
-		return is && changes.Is(variant)
+		words := strings.Fields(order)
+		if len(words) < 2 || words[0] != "open" {
+			return false
+		}
+		onlyLevel, _ := library.Setting(words[1]) // A program's own season of that name has all levels.
+		return changes.Is(words[1]) && onlyLevel != ""
 	}
 	return slices.ContainsFunc(c.Steps, func(s teach.Step) bool {
 		return slices.ContainsFunc(s.Orders, opens)
 	})
 }
 
-func lacksCASPaxos(c chapter) bool { return !runsCASPaxos(c) }
+func (p Printer) lacksCASPaxos(c chapter) bool { return !p.runsCASPaxos(c) }
