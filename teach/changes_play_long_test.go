@@ -66,7 +66,7 @@ func TestAStoryBreaksWhatNoSearchFinds(t *testing.T) {
 			scene.Run.Seek(scene.To)
 			name := scene.Run.Link().Schedule.Variant
 			falls[name] = falls[name] || len(scene.Run.Session().Fallen()) > 0
-			assert.Contains(t, teach.Library{}.Names(), name, story.Name)
+			assert.Contains(t, variantsOf(teach.Library{}), name, story.Name)
 		}
 	}
 	for _, c := range menuOfChanges() {

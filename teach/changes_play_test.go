@@ -23,6 +23,21 @@ func menuOfChanges() []teach.Composition {
 	})
 }
 
+// variantsOf lists all that the page can open.
+func variantsOf(library teach.Library) []string {
+	d := teach.Desk{Library: library}
+	return d.Handle(teach.Request{Op: "load"}).Variants
+}
+
+// Programs open each of the names at the level all, which CASPaxos lacks.
+func TestNamesLeavesCASPaxosOut(t *testing.T) {
+	require.Contains(t, variantsOf(teach.Library{}), "caspaxos")
+	for _, name := range (teach.Library{}).Names() {
+		only, _ := teach.Library{}.Setting(name)
+		require.Empty(t, only, name)
+	}
+}
+
 // atItsLevel is the text that opens a composition at the level all, or at its only level.
 func atItsLevel(name string) string {
 	if only, _ := (teach.Library{}).Setting(name); only != "" {
@@ -145,7 +160,7 @@ func TestAProgramKeepsItsOwnCompositionNamedCASPaxos(t *testing.T) {
 		d.orders("p1 proposes X", "...")
 		require.NotContains(t, d.Algorithm.Title, "CASPaxos")
 		require.False(t, d.OneLevel)
-		names := library.Names()
+		names := variantsOf(library)
 		slices.Sort(names)
 		require.Equal(t, names, slices.Compact(slices.Clone(names)))
 		d.do("open", "caspaxos/one-promise register")

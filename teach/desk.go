@@ -76,7 +76,7 @@ func (d *Desk) handle(q Request) (reply Reply) {
 		reply.Link, err = d.search(q)
 	case q.Op == "load":
 		d.Library = d.Library.taped(q.Content)
-		d.content, reply.Variants = *cmp.Or(q.Content, &Content{}), d.Library.Names()
+		d.content, reply.Variants = *cmp.Or(q.Content, &Content{}), d.Library.variants()
 		reply.Compositions, reply.Offered = d.Library.compositions(), offered()
 		if err = d.visit(q.Text); d.run == nil {
 			err = errors.Join(err, d.visit(firstRun))

@@ -17,7 +17,7 @@ import (
 )
 
 func TestEveryCompositionOpensWithItsProperties(t *testing.T) {
-	for _, name := range (teach.Library{}).Names() {
+	for _, name := range variantsOf(teach.Library{}) {
 		u, err := teach.Library{}.Subject(name)
 		require.NoError(t, err)
 		d := open(t, atItsLevel(name))

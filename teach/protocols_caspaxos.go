@@ -11,9 +11,10 @@ import (
 // gallery of broken parts.
 const (
 	changeLines = `Proposer, for one function f at a time
-Pick a round k of its own, never used before, even after a crash. Send READ(k) to all copies | READ
+Pick a round k of its own. Its turns only grow, even across a crash. Send READ(k) to all copies | READ
 s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
-!Send one WRITE(k, f(s)), even if f(s) = s. Skip it only if both are empty, and f has sent none | WRITE
+!Send one WRITE(k, f(s)), even if f(s) = s. If both are empty, skip it, but write a tombstone ` +
+		`if f has sent a WRITE before | WRITE
 Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 !Only then cache the written state as s. The next f may skip the READ, and WRITE in a later turn of k: ` +
 		`no rival's round lies between | answers
@@ -34,7 +35,8 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 `
 
 	memberLines = `Members
-!Agree on one configuration for each epoch. Copies refuse messages of other epochs | MEMBERS ackMEMBERS
+!Agree on one configuration for each epoch. Copies refuse messages of other epochs, and of all ` +
+		`but their proposers | MEMBERS ackMEMBERS
 !Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
 !An epoch is in force once quorums of its own, and a member of each former quorum, have fsynced it | ` +
 		`INSTALL INSTALLED
@@ -44,9 +46,9 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
 		`former quorum for a WRITE is one with it |
 !A fetch takes the highest state and floor of a quorum for a READ, and fsyncs them unless its own are ` +
 		`higher | PULL PAGE CATCH CAUGHT
-!In a new epoch, proposers drop their caches, and begin again. One that may have been no member gives ` +
+!In a new epoch, proposers drop their caches, and begin again. One that may have been no proposer gives ` +
 		`a sent f up |
-!A new epoch ends each collection. None begins until the last step of the change has the state |
+!A new epoch ends each collection and fetch. No collection begins until an epoch after the whole change |
 `
 )
 

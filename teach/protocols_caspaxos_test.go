@@ -19,7 +19,7 @@ func rulesAgainstMistakes() map[string]string {
 		"minority-accepts":         "Answer after a quorum of ackWRITEs",
 		"retries-blindly":          "If s has the mark of any earlier attempt at f, write s unchanged",
 		"reads-without-writing":    "even if f(s) = s",
-		"rounds-restart":           "never used before, even after a crash",
+		"rounds-restart":           "Its turns only grow, even across a crash",
 		"no-age-check":             "refuses what was sent at a lower age",
 		"no-fast-forward":          "only in rounds above t",
 		"collection-by-value":      "removes the tombstone of t",
@@ -36,7 +36,7 @@ func rulesAgainstMistakes() map[string]string {
 		"pulls-since-last-page":    "After that, bring the last chosen state",
 		"moments-outlive-restarts": "After that, bring the last chosen state",
 		"keeps-copies":             "A newcomer begins empty, even a former member",
-		"keeps-while-away":         "One that may have been no member gives a sent f up",
+		"keeps-while-away":         "One that may have been no proposer gives a sent f up",
 	}
 }
 

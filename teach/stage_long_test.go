@@ -35,7 +35,7 @@ func TestEveryStepPlays(t *testing.T) {
 
 // TestEveryCompositionHasAStage gives each composition a value, and follows it with waves.
 func TestEveryCompositionHasAStage(t *testing.T) {
-	for _, name := range (teach.Library{}).Names() {
+	for _, name := range variantsOf(teach.Library{}) {
 		d := open(t, atItsLevel(name))
 		d.try(teach.Request{Op: "order", Text: "p1 " + d.Calls[0].Name + "s X"})
 		lit, shown := false, false

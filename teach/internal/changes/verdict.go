@@ -172,10 +172,18 @@ func (v *verdicts) twoInOneRound() string {
 func (v *verdicts) beside(c *call, remark string, contradicts func(earlier *call) bool) string {
 	for _, earlier := range slices.Backward(v.calls.answered[:c.answer-1]) {
 		if contradicts(earlier) {
-			return v.answers(earlier, c) + remark
+			return v.answers(earlier, c) + v.likeness(earlier, c) + remark
 		}
 	}
 	return ""
+}
+
+// likeness is a remark on two different states that look the same. It is empty for all others.
+func (v *verdicts) likeness(a, b *call) string {
+	if !a.exists || !b.exists || v.value(a.way) != v.value(b.way) {
+		return ""
+	}
+	return " Those are two states: different calls have brought the same value."
 }
 
 // answers tells some answers in their order. "Later" says that a call began after the answer before it.

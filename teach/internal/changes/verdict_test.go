@@ -20,6 +20,11 @@ func TestAVerdictTellsWhoAnsweredWhat(t *testing.T) {
 			"p1 answered X. Later p3 found nothing, and answered Y. Neither state was made from the other",
 		},
 		{
+			"one-promise", apart + "p3 appends X; until p3 answers", caspaxostest.Theorem1,
+			"p1 answered X. Later p3 answered X. Those are two states: different calls have brought " +
+				"the same value. Neither state was made from the other",
+		},
+		{
 			"one-promise", apart + "p3 reads; until p3 answers", caspaxostest.Linearizability,
 			"p1 answered X. Later p3 answered nothing",
 		},
