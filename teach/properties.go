@@ -81,6 +81,9 @@ func (r *Run) Properties() []Property {
 			others = append(others, r.worded(p))
 		}
 	}
+	if r.hasChanges() {
+		others = linearizabilityFirst(others)
+	}
 	return append(fallen, others...)
 }
 

@@ -14,20 +14,21 @@ const (
 Pick a round k of its own. Its turns only grow, even across a crash. Send READ(k) to all copies | READ
 s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
 !Send one WRITE(k, f(s)), even if f(s) = s. If both are empty, skip it, but write a tombstone ` +
-		`if f has sent a WRITE before | WRITE
-Answer after a quorum of ackWRITEs for k | receive:ackWRITE answers
+		`if f has sent a WRITE before | WRITE skips-write
+Answer after a quorum of ackWRITEs for k | receive:ackWRITE
 !Only then cache the written state as s. The next f may skip the READ, and WRITE in a later turn of k: ` +
-		`no rival's round lies between | answers
-!After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort
+		`no rival's round lies between | uses-cache
+!After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort drops-cache
 !A change puts its round into the state as its mark, and keeps the marks of other proposers |
-!If s has the mark of any earlier attempt at f, write s unchanged, and answer that attempt's result |
+!If s has the mark of any earlier attempt at f, write s unchanged, and answer that attempt's result | ` +
+		`finds-mark
 !After a crash, give f up, and drop the cache |
 ` + classicCopy
 
 	collectorLines = `Collector, each step after all have fsynced the one before
 !If s is a tombstone, write it back in a round t to all copies, not only to a quorum | ADVANCE
 !On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t: ` +
-		`its floor | ADVANCE ADVANCED
+		`its floor | receive:ADVANCE ADVANCED
 !If a proposer then has sent a change that it has not answered, the tombstone stays, with its marks |
 !After FORBID, each copy refuses what was sent at a lower age, and while empty, all rounds up to t | ` +
 		`FORBID FORBIDDEN YOUNGER

@@ -30,6 +30,9 @@ func (r *Run) sentence(event int) string {
 			}
 		}
 	}
+	if r.hasChanges() {
+		clauses = changeClauses(clauses)
+	}
 	return r.plainly(joined(clauses))
 }
 

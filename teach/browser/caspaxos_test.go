@@ -69,7 +69,7 @@ func TestFreePlayOfCASPaxos(t *testing.T) {
 	p.tap("Close")
 	p.nextUntil("[data-node=p2]", "answered")
 	p.tap("Act", "p3", "delete")
-	p.nextUntil("[data-node=p3]", "answered")
+	p.nextUntil("[data-node=p3]", "deleted")
 	p.tap("Act", "p3", "collect")
 	p.nextUntil(".sentence", "REMOVED")
 

@@ -1,6 +1,7 @@
 package stories_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -112,4 +113,54 @@ func TestAHandoutHasTheProtocolsOfItsStories(t *testing.T) {
 		hasChanges := strings.HasPrefix(names[len(names)-1], "cas-")
 		assert.Equal(t, hasChanges, strings.Contains(handout, ruleOfCASPaxos), names)
 	}
+}
+
+// stepOf is the view of a step, counted from 1, in the paper's words.
+func stepOf(t *testing.T, name string, step int) *teach.View {
+	t.Helper()
+	content := &teach.Content{Stories: []teach.Story{story(t, name)}}
+	fragment := fmt.Sprintf("story=%s&step=%d&words=paper", name, step)
+	return handle(t, &teach.Desk{}, teach.Request{Op: "load", Text: fragment, Content: content}).View
+}
+
+func TestAStepOfCASPaxosLightsTheRuleThatItTeaches(t *testing.T) {
+	const quorum = "Answer after a quorum"
+	for _, c := range []struct {
+		story     string
+		step      int
+		lit, dark string
+	}{
+		{"cas-one-round-trip", 2, "cache the written state", "After a nack"},
+		{"cas-one-round-trip", 7, "After a nack", "cache the written state"},
+		{"cas-retry", 5, "If s has the mark", quorum},
+		{"cas-retry", 6, "If s has the mark", "cache the written state"},
+		{"cas-tombstone", 5, "not only to a quorum", quorum},
+		{"cas-tombstone", 6, "Skip it only if", quorum},
+	} {
+		var lit string
+		for _, line := range stepOf(t, c.story, c.step).Algorithm.Lines {
+			if line.Running {
+				lit += line.Text + "\n"
+			}
+		}
+		assert.Contains(t, lit, c.lit, c)
+		assert.NotContains(t, lit, c.dark, c)
+	}
+}
+
+func TestOnlyABrokenRunOfCASPaxosSaysSo(t *testing.T) {
+	broken, sound := stepOf(t, "cas-read", 1), stepOf(t, "cas-read", 5)
+	assert.Equal(t, "broken code", broken.Stage.Nodes[0].Note)
+	assert.Contains(t, broken.Algorithm.Title, "breaks a rule")
+	assert.Empty(t, sound.Stage.Nodes[0].Note)
+	assert.Equal(t, "CASPaxos", sound.Algorithm.Title)
+	assert.Equal(t, "linearizability", sound.Properties[0].Short)
+}
+
+func TestASentenceOfCASPaxosTellsOnlyWhatMatters(t *testing.T) {
+	assert.Contains(t, stepOf(t, "cas-retry", 4).Sentence, "answers X Y X")
+	assert.Equal(t, "p3 answers X.", stepOf(t, "cas-read", 4).Sentence)
+	buried := stepOf(t, "cas-tombstone", 5).Sentence
+	assert.Contains(t, buried, "all copies have accepted")
+	assert.NotContains(t, buried, "has written")
 }

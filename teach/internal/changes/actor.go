@@ -2,6 +2,7 @@ package changes
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"paxon/caspaxos"
@@ -23,6 +24,7 @@ func init() {
 		{Names: "answers", Label: "answers nothing", Says: "answers nothing"},
 		{Names: "abandons", Label: "gives up", Says: "gives up its call to {in}"},
 		{Names: "uncollected", Label: "no collection", Says: "begins no new collection"},
+		{Names: "buried", Label: "at all copies", Says: "knows that all copies have accepted"},
 		{Names: "fetches", Label: "fetches: {commands}", Says: "fetches {commands}"},
 		{Names: "grown", Label: "grown", Says: "has added all processes"},
 	})
@@ -42,6 +44,7 @@ type actor struct {
 	prepared          register.Round    // Of its last prepare of the key.
 	open              *call             // Its call without an answer, or nil.
 	fetching          bool              // It is taking a page with the states of another process.
+	burying           bool              // Its collection has sent no ADVANCE yet.
 }
 
 func options() caspaxos.Options {
@@ -114,6 +117,7 @@ func (a *actor) answer(c *call, o caspaxos.Outcome) {
 		return
 	}
 	a.rig.calls.end(c, sight)
+	a.rig.rule = c.ruleOfAnswer(a.rig.rule)
 	if c.exists {
 		a.note("answers(%v,%q)", c.Kind, a.rig.calls.letters(c.way))
 	} else {
@@ -129,6 +133,7 @@ const mostTicks = 6
 // collect lets the collector tick until it sends something.
 func (a *actor) collect() {
 	a.note("asked(%s)", collect)
+	a.rig.rule, a.burying = "", true
 	before := a.sent
 	for range mostTicks {
 		a.rig.world.Call(a.self, a.clock.tick)
@@ -139,9 +144,27 @@ func (a *actor) collect() {
 	a.note("uncollected()")
 }
 
+// noteBurial takes an ADVANCE. At the first of a collection, it notes whether all copies have the tombstone.
+// A broken collector may go on without that.
+func (a *actor) noteBurial() {
+	if !a.burying {
+		return
+	}
+	a.burying = false
+	configuration := a.Configuration()
+	for _, p := range configuration.Acceptors() {
+		held := storedBy(a.rig.world.Host(p)).copy.Value
+		if !slices.Equal(a.rig.calls.tokens(held), []string{tombstone}) {
+			return
+		}
+	}
+	a.note("buried()")
+}
+
 // grow makes all processes members.
 func (a *actor) grow() {
 	a.note("asked(%s)", grow)
+	a.rig.rule = ""
 	done := func(status caspaxos.Status) {
 		if status == caspaxos.Done {
 			a.note("grown()")

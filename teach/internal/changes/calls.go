@@ -45,9 +45,10 @@ type call struct {
 	payload string
 	after   int // So many answers came before the call.
 
-	attempts []process.Incarnation // The turns of its accepts.
-	doubted  []process.Incarnation // Those of them whose fate only a mark can tell.
-	deleted  []way                 // Of each state to which a deletion was applied.
+	prepared bool             // It has sent a prepare.
+	attempts []register.Round // The rounds of its accepts.
+	doubted  []register.Round // Those of them whose fate only a mark can tell.
+	deleted  []way            // Of each state to which a deletion was applied.
 
 	answer  int  // The place of its answer among all, from 1; 0 for none.
 	exists  bool // The answer is a value.
@@ -57,6 +58,16 @@ type call struct {
 
 // request is such as "append X".
 func (c *call) request() string { return strings.TrimSpace(c.Kind.String() + " " + c.payload) }
+
+// markedIn finds the one among some attempts whose mark a state has.
+func markedIn(v register.Value, attempts []register.Round) (attempt register.Round, found bool) {
+	for _, k := range attempts {
+		if markIn(v, k.Process) == k.Incarnation {
+			return k, true
+		}
+	}
+	return register.Round{}, false
+}
 
 // precedes says whether a call was answered before another one began.
 func (c *call) precedes(other *call) bool { return c.answer <= other.after }

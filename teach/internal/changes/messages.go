@@ -66,6 +66,8 @@ func (a *actor) show(p parcel) process.Message {
 		return p.folded("INSTALL", "")
 	case caspaxos.Installed:
 		return p.folded("INSTALLED", "")
+	case caspaxos.Advance:
+		a.noteBurial()
 	case caspaxos.Advanced:
 		return p.named("ADVANCED", fmt.Sprint("age ", m.Age))
 	case caspaxos.Younger:
@@ -90,14 +92,16 @@ func (a *actor) showAsk(p parcel, m caspaxos.Ask) worded {
 	return p.saying("WRITE(L1,%v,%s)", r.rounds.short(m.Round), r.batch(m.Value))
 }
 
-// noteAttempt takes the first message of a prepare or an accept, for the marks on the stage.
+// noteAttempt takes the first message of a prepare or an accept, for the stage and the panel.
 func (a *actor) noteAttempt(m caspaxos.Ask) {
 	switch c := a.open; {
 	case c == nil:
 	case m.Kind == caspaxos.Prepare:
-		c.doubted = c.attempts
+		a.rig.rule = c.ruleOfPrepare()
+		c.prepared, c.doubted = true, c.attempts
 	default:
-		c.attempts = append(c.attempts, m.Round.Incarnation)
+		a.rig.rule = c.ruleOfAccept(m.Value)
+		c.attempts = append(c.attempts, m.Round)
 	}
 }
 

@@ -9,6 +9,9 @@ import (
 	"paxon/caspaxos/caspaxostest/broken"
 )
 
+// noAgeCheck is the mistake whose copies ignore ages and floors.
+const noAgeCheck = "no-age-check"
+
 // mistakes are the parts of the gallery that the page's menu has, by their names there. Many others need a
 // second key or a periodic timer. A call of broken.ByName would link them all into the page.
 func mistakes() map[string]flaw {
@@ -17,7 +20,7 @@ func mistakes() map[string]flaw {
 		"disjoint-quorums":      broken.DisjointQuorums,
 		"empty-learner":         broken.EmptyLearner,
 		"minority-accepts":      broken.MinorityAccepts,
-		"no-age-check":          broken.NoAgeCheck,
+		noAgeCheck:              broken.NoAgeCheck,
 		"no-fast-forward":       broken.NoFastForward,
 		"one-promise":           broken.OnePromise,
 		"reads-without-writing": broken.ReadsWithoutWriting,

@@ -21,6 +21,8 @@ type rig struct {
 	verdicts *verdicts
 	removed  map[process.ID]bool // The processes that have ever removed the key.
 	aged     bool                // Some proposer has taken part in a collection.
+	ageless  bool                // The copies ignore ages and floors, so the stage leaves them out.
+	rule     string              // See Rule.
 }
 
 // newRig takes all processes as founders if their number is 0.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"paxon/caspaxos"
+	"paxon/history/keys"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -21,7 +22,7 @@ func Cast(w *sim.World, p process.ID) (note string, facts []scene.Fact) {
 	}
 	s := storedBy(w.Host(p))
 	a, _ := w.Host(p).Actor().(*actor)
-	facts = slices.Concat(r.copyFacts(p, s), ageFacts(s.standing), r.cacheFacts(a), r.callFacts(p, a))
+	facts = slices.Concat(r.copyFacts(p, s), r.ageFacts(s.standing), r.cacheFacts(a), r.callFacts(p, a))
 	return r.membership(p, s.standing.Configuration), facts
 }
 
@@ -29,7 +30,7 @@ func Cast(w *sim.World, p process.ID) (note string, facts []scene.Fact) {
 // name. It is empty before the first collection.
 func Age(w *sim.World, k register.Round) string {
 	r := rigOf(w)
-	if r == nil || !r.aged {
+	if r == nil || !r.aged || r.ageless {
 		return ""
 	}
 	return fmt.Sprint("age ", r.rounds.ages[k])
@@ -90,20 +91,15 @@ func (r *rig) copyFacts(p process.ID, s stored) (facts []scene.Fact) {
 func (r *rig) markFacts(v register.Value) (facts []scene.Fact) {
 	for _, p := range r.world.All() {
 		c := r.calls.last(p)
-		if c != nil && slices.Contains(c.doubted, markIn(v, p)) {
-			facts = append(facts, c.mark())
+		if c == nil {
+			continue
+		}
+		attempt, marked := markedIn(v, c.doubted)
+		if marked {
+			facts = append(facts, scene.Fact{Text: fmt.Sprint("mark: round ", r.rounds.short(attempt))})
 		}
 	}
 	return facts
-}
-
-// mark shows the mark of a call. Its words follow the value, because a narrow stage hides those before.
-func (c *call) mark() scene.Fact {
-	words := fmt.Sprint("mark of ", c.at)
-	if !hasPayload(c.Kind) {
-		return scene.Fact{Text: words + ": delete"}
-	}
-	return scene.Fact{Values: []string{c.payload}, After: words}
 }
 
 // wish shows an open call.
@@ -116,7 +112,10 @@ func (c *call) wish() scene.Fact {
 }
 
 // ageFacts shows what collections have left at a process, as a proposer and as an acceptor.
-func ageFacts(s caspaxos.Standing) (facts []scene.Fact) {
+func (r *rig) ageFacts(s caspaxos.Standing) (facts []scene.Fact) {
+	if r.ageless {
+		return nil
+	}
 	if s.Age > 0 {
 		facts = append(facts, scene.Fact{Text: ownAge(s)})
 	}
@@ -158,7 +157,7 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 	if tokens == nil {
 		return nil
 	}
-	promise := fmt.Sprintf("on promise %d.%v", a.prepared.Number, a.self) // It covers all later turns.
+	promise := fmt.Sprint("on promise ", r.rounds.short(a.prepared)) // It covers all later turns.
 	return []scene.Fact{{Values: tokens, After: "cached"}, {Text: promise}}
 }
 
@@ -171,6 +170,9 @@ func (r *rig) callFacts(p process.ID, a *actor) []scene.Fact {
 		return []scene.Fact{c.wish()}
 	case c.answer == 0:
 		return []scene.Fact{{Text: "never answered"}}
+	case c.Kind == keys.Delete && c.changed:
+		deleted := r.calls.letters(c.way[:max(0, len(c.way)-1)])
+		return []scene.Fact{{Text: "deleted", Values: deleted, Final: true}}
 	case c.exists:
 		return []scene.Fact{{Text: "answered", Values: r.calls.letters(c.way), Final: true}}
 	}

@@ -11,7 +11,7 @@ import (
 
 func TestTheStageShowsACacheWithItsPromiseUntilARefusalOrACrash(t *testing.T) {
 	p := open(t, "caspaxos", 3, "p1 appends X; finish; p1 appends Y; finish")
-	want := []string{"accepted X Y in 1.p1.2", "X Y cached", "on promise 1.p1", "answered X Y"}
+	want := []string{"accepted X Y in 1.p1.2", "X Y cached", "on promise 1.p1.1", "answered X Y"}
 	require.Equal(t, want, p.shown(1))
 	require.Equal(t, []string{"accepted X Y in 1.p1.2"}, p.shown(2))
 	p.do("p2 appends Z; finish")
@@ -28,7 +28,7 @@ func TestTheStageShowsAPromiseAboveAVote(t *testing.T) {
 }
 
 func TestTheStageShowsTheMarkOfAnAttemptInDoubt(t *testing.T) {
-	const mark = "X mark of p1"
+	const mark = "mark: round 1.p1.1"
 	p := open(t, "caspaxos", 3, builtOn)
 	require.Contains(t, p.shown(2), mark)
 	p.do("until p1 answers X")
@@ -42,10 +42,16 @@ func TestTheStageShowsWhatACollectionLeaves(t *testing.T) {
 	require.Equal(t, []string{"accepted tombstone in 1.p1.2"}, p.shown(2))
 	require.Empty(t, changes.Age(p.Session().World(), first))
 	p.do("p3 collects; finish") // Another process has written the tombstone.
-	want := []string{"removed the key", "age 1, floor 2", "age limit 1", "answered nothing"}
+	want := []string{"removed the key", "age 1, floor 2", "age limit 1", "deleted X"}
 	require.Equal(t, want, p.shown(1))
 	require.Equal(t, "age 0", changes.Age(p.Session().World(), first))
 	p.do("p3 collects; expect p3 begins no new collection")
+}
+
+func TestTheStageHidesTheAgesThatCopiesIgnore(t *testing.T) {
+	p := open(t, "caspaxos/no-age-check", 3, outlived)
+	require.Equal(t, []string{"removed the key"}, p.shown(3))
+	require.Empty(t, changes.Age(p.Session().World(), register.Round{Number: 1, Process: 1, Incarnation: 1}))
 }
 
 func TestTheStageShowsHowANewcomerJoins(t *testing.T) {

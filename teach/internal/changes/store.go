@@ -98,7 +98,8 @@ func (a *actor) putCopy(c caspaxos.Cell) (label string) {
 func (r *rig) noteDoubts(c register.Copy) {
 	for _, open := range r.calls.all {
 		byRival := open.answer == 0 && open.at != c.Written.Process
-		if byRival && slices.Contains(open.attempts, markIn(c.Value, open.at)) {
+		_, marked := markedIn(c.Value, open.attempts)
+		if byRival && marked {
 			open.doubted = open.attempts
 		}
 	}

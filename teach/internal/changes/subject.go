@@ -40,7 +40,11 @@ func Subject(name string) (sim.Subject, error) {
 func subjectOf(name string, over flaw, founders int) sim.Subject {
 	v := seasons.Paxos()
 	v.Name = name
-	open := func(w *sim.World) sim.Rig { return newRig(w, over, founders) }
+	open := func(w *sim.World) sim.Rig {
+		r := newRig(w, over, founders)
+		r.ageless = strings.HasSuffix(name, "/"+noAgeCheck)
+		return r
+	}
 	return sim.Subject{Variant: v, Rig: open}
 }
 
