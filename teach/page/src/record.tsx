@@ -129,6 +129,9 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
   return (
     <div class="record" style={{ "--lanes": lanes.length }}>
       {marks.some((m) => m.kind === "fsync") && <small class="fsyncs">■ fsync</small>}
+      {marks.some((m) => m.kind === "decision" && m.value === "⊥") && (
+        <small class="nothing">⊥ no value</small>
+      )}
       <div class="names" aria-hidden="true">
         {lanes.map((name) => (
           <span key={name}>{name}</span>
