@@ -135,7 +135,7 @@ func TestAStepOfCASPaxosLightsTheRuleThatItTeaches(t *testing.T) {
 		{"cas-retry", 5, "If s has the mark", quorum},
 		{"cas-retry", 6, "If s has the mark", "cache the written state"},
 		{"cas-tombstone", 5, "not only to a quorum", quorum},
-		{"cas-tombstone", 6, "Skip it only if", quorum},
+		{"cas-tombstone", 6, "If both are empty", quorum},
 	} {
 		var lit string
 		for _, line := range stepOf(t, c.story, c.step).Algorithm.Lines {

@@ -96,7 +96,7 @@ func (r *rig) markFacts(v register.Value) (facts []scene.Fact) {
 		}
 		attempt, marked := markedIn(v, c.doubted)
 		if marked {
-			facts = append(facts, scene.Fact{Text: fmt.Sprint("mark: round ", r.rounds.short(attempt))})
+			facts = append(facts, scene.Fact{Text: fmt.Sprint("mark: ", r.rounds.short(attempt))})
 		}
 	}
 	return facts
@@ -157,7 +157,7 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 	if tokens == nil {
 		return nil
 	}
-	promise := fmt.Sprint("on promise ", r.rounds.short(a.prepared)) // It covers all later turns.
+	promise := fmt.Sprint("on promise ", r.rounds.short(a.prepared))
 	return []scene.Fact{{Values: tokens, After: "cached"}, {Text: promise}}
 }
 
