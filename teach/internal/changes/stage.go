@@ -96,7 +96,7 @@ func (r *rig) markFacts(v register.Value) (facts []scene.Fact) {
 		}
 		attempt, marked := markedIn(v, c.doubted)
 		if marked {
-			facts = append(facts, scene.Fact{Text: fmt.Sprint("mark: ", r.rounds.short(attempt))})
+			facts = append(facts, scene.Fact{Text: fmt.Sprint("mark ", r.rounds.short(attempt))})
 		}
 	}
 	return facts

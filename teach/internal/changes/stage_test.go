@@ -28,7 +28,7 @@ func TestTheStageShowsAPromiseAboveAVote(t *testing.T) {
 }
 
 func TestTheStageShowsTheMarkOfAnAttemptInDoubt(t *testing.T) {
-	const mark = "mark: 1.p1.1"
+	const mark = "mark 1.p1.1"
 	p := open(t, "caspaxos", 3, builtOn)
 	require.Contains(t, p.shown(2), mark)
 	p.do("until p1 answers X")
