@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"paxon/internal/slide"
-	"paxon/teach/scene"
 )
 
 // changeAlgorithm has the rules for a change, and the idea of their proof.
@@ -43,19 +42,26 @@ func (d *deck) changeSummary() {
 		[]string{"*New copies need the state.*", "Empty ones could form a quorum that has never seen it."})
 }
 
-// rules adds a slide with the rules of CASPaxos for the role that begins with a word. They keep the numbers
+// rules adds slides with the rules of CASPaxos for the role that begins with a word. They keep the numbers
 // that they have in free play.
 func (d *deck) rules(title, word, text string) {
+	const perSlide = 5 // So many fit, even with two lines each.
 	all := d.CASPaxos()
-	ofRole := func(l scene.Line) bool { return strings.HasPrefix(l.Role, d.Words.Say(word)) }
-	first := slices.IndexFunc(all, ofRole)
-	p, a := d.begin(title, text, "")
-	heading := slide.Style{Size: 18, Colour: slide.Accent, Bold: true}
-	p.Write(at(a.X, a.Y-8), heading, slide.Words(all[first].Role))
-	y := a.Y + 6
-	for n := first; n < len(all) && ofRole(all[n]); n++ {
-		p.Centre(at(a.X+12, y+11), 24, slide.Style{Size: 15, Colour: slide.Muted},
-			slide.Words(strconv.Itoa(n+1)))
-		y = p.Paragraph(slide.Area{X: a.X + 34, Y: y, W: a.W - 34, H: 52}, body(18), all[n].Text) + 12
+	var ofRole []int
+	for n, l := range all {
+		if strings.HasPrefix(l.Role, d.Words.Say(word)) {
+			ofRole = append(ofRole, n)
+		}
+	}
+	for some := range slices.Chunk(ofRole, perSlide) {
+		p, a := d.begin(title, text, "")
+		heading := slide.Style{Size: 18, Colour: slide.Accent, Bold: true}
+		p.Write(at(a.X, a.Y-8), heading, slide.Words(all[some[0]].Role))
+		y := a.Y + 6
+		for _, n := range some {
+			p.Centre(at(a.X+12, y+11), 24, slide.Style{Size: 15, Colour: slide.Muted},
+				slide.Words(strconv.Itoa(n+1)))
+			y = p.Paragraph(slide.Area{X: a.X + 34, Y: y, W: a.W - 34, H: 52}, body(18), all[n].Text) + 12
+		}
 	}
 }
