@@ -102,6 +102,11 @@ func TestEachSentenceOfTheLectureHasItsPage(t *testing.T) {
 	checkDeck(t, Course{Printer: printer}, content.Stories, *content.Lecture)
 }
 
+func TestTheRulesOfCASPaxosFitOnTheirSlides(t *testing.T) {
+	rules := teach.Lecture{Parts: []teach.Part{{Slides: "cas-algorithm"}, {Slides: "cas-summary"}}}
+	checkDeck(t, Course{Printer: printer}, builtIn(t).Stories, rules)
+}
+
 func TestEachPlanHasOnlyItsOwnSlides(t *testing.T) {
 	content := builtIn(t)
 	content.Lectures[0].Parts = []teach.Part{{Slides: "problem"}, {Slides: "raft"}}
