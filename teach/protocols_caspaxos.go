@@ -16,7 +16,7 @@ s = the state of the highest round in a quorum of ackREADs for k | receive:ackRE
 !Send one WRITE(k, f(s)), even if f(s) = s. If both are empty, skip it, but write a tombstone ` +
 		`if f has sent a WRITE before | WRITE skips-write
 Answer after a quorum of ackWRITEs for k | receive:ackWRITE
-!Only then cache the written state as s. The next f may skip the READ, and WRITE in a later turn of k: ` +
+!Only then cache the written state as s. The next f needs only a WRITE, in a later turn of k: ` +
 		`no rival's round lies between | uses-cache
 !After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort drops-cache
 !A change puts its round into the state as its mark, and keeps the marks of other proposers |
