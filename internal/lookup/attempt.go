@@ -1,0 +1,88 @@
+package lookup
+
+import (
+	"context"
+	"errors"
+	"net/http/httptrace"
+	"sync"
+)
+
+// ErrGivenUp says that a Round has given up a request before its first byte.
+var ErrGivenUp = errors.New("its lookup, dial or handshake takes too long, and another process has answered")
+
+// attempt is one request of a Round. It either gets a connection or is given up, whichever comes first.
+type attempt struct {
+	asking         context.Context // That of the request.
+	end            context.CancelFunc
+	connecting     context.Context // That of the probes. It ends once the attempt is decided.
+	stopConnecting context.CancelFunc
+
+	mu      sync.Mutex // It orders the decision.
+	givenUp bool
+	other   int // The process that has answered, if givenUp.
+}
+
+type attemptKey struct{}
+
+func begin(parent context.Context) *attempt {
+	a := &attempt{}
+	a.connecting, a.stopConnecting = context.WithCancel(parent)
+	traced := httptrace.WithClientTrace(parent, &httptrace.ClientTrace{GotConn: a.gotConn})
+	a.asking, a.end = context.WithCancel(context.WithValue(traced, attemptKey{}, a))
+	return a
+}
+
+// gotConn closes a connection that comes too late. Package net/http would write the request to it, although
+// the context has ended.
+func (a *attempt) gotConn(got httptrace.GotConnInfo) {
+	if !a.connect() {
+		_ = got.Conn.Close() // The request fails either way.
+	}
+}
+
+// connect reports whether the request may be sent.
+func (a *attempt) connect() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.stopConnecting()
+	return !a.givenUp
+}
+
+// giveUp ends the request in favour of another process, unless the attempt is decided.
+func (a *attempt) giveUp(other int) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.connecting.Err() != nil {
+		return
+	}
+	a.givenUp = true
+	a.other = other
+	a.stopConnecting()
+	a.end()
+}
+
+func (a *attempt) successor() (other int, givenUp bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.other, a.givenUp
+}
+
+// Connected tells a Round that the request with this context has a connection, and is about to be sent. The
+// error is ErrGivenUp if it must not be sent. Outside a Round the error is nil.
+func Connected(ctx context.Context) error {
+	a, inRound := ctx.Value(attemptKey{}).(*attempt)
+	if inRound && !a.connect() {
+		return ErrGivenUp
+	}
+	return nil
+}
+
+// GivenUp reports whether a Round has given up the request with this context. No byte of it was sent then.
+func GivenUp(ctx context.Context) bool {
+	a, inRound := ctx.Value(attemptKey{}).(*attempt)
+	if !inRound {
+		return false
+	}
+	_, givenUp := a.successor()
+	return givenUp
+}
