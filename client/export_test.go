@@ -1,6 +1,18 @@
 package client
 
-import "time"
+import (
+	"context"
+	"net"
+	"net/http"
+	"time"
+)
 
 // SetTimes replaces the times of a Group.
 func (g *Group) SetTimes(quiet, patience time.Duration) { g.quiet, g.patience = quiet, patience }
+
+// SetDial replaces the network of a Client.
+func (c *Client) SetDial(dial func(context.Context) (net.Conn, error)) {
+	transport := c.http.Transport.(*http.Transport)
+	transport.Proxy = nil
+	transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx) }
+}

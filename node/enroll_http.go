@@ -9,6 +9,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/client"
+	"paxon/internal/lookup"
 	"paxon/node/secure"
 )
 
@@ -27,21 +28,27 @@ func (j Joining) checkVia() error {
 	return nil
 }
 
-// asker returns Ask, or a function that asks the next one of Via after each failure. End closes its
-// connections. The error is a *ConfigError.
+// asker returns Ask, or a function that asks the next one of Via after each failure. Each request has
+// askTime. End closes the connections. The error is a *ConfigError.
 func (j Joining) asker(log logrus.FieldLogger) (ask asker, end func(), err error) {
 	if j.Ask != nil {
-		return j.Ask, func() {}, nil
+		return j.askOwn, func() {}, nil
 	}
 	members, err := j.clients(log)
 	if err != nil {
 		return nil, nil, err
 	}
-	failures := 0
+	probe := func(ctx context.Context, at int) error { return members[at].Healthy(ctx) }
+	next := 0
 	ask = func(ctx context.Context, a Applicant) (t Ticket, err error) {
-		at := members[failures%len(members)]
-		if err = at.Call(ctx, http.MethodPost, "/v1/join", a, &t); err != nil {
-			failures++
+		round := lookup.NewRound(len(members), next, probe)
+		next, err = round.Ask(ctx, func(ctx context.Context, at int) error {
+			ctx, cancel := lookup.WithTimeout(ctx, askTime)
+			defer cancel()
+			return members[at].Call(ctx, http.MethodPost, "/v1/join", a, &t)
+		})
+		if err != nil {
+			next++
 		}
 		return t, finalOr(err)
 	}
@@ -50,6 +57,13 @@ func (j Joining) asker(log logrus.FieldLogger) (ask asker, end func(), err error
 			c.Close()
 		}
 	}, nil
+}
+
+// askOwn calls Ask, and gives it askTime.
+func (j Joining) askOwn(ctx context.Context, a Applicant) (Ticket, error) {
+	ctx, cancel := lookup.WithTimeout(ctx, askTime)
+	defer cancel()
+	return j.Ask(ctx, a)
 }
 
 // clients reads the credentials, and returns a client for each of Via. The error is a *ConfigError.

@@ -88,8 +88,13 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 		return backup.Summary{}, err
 	}
 	var failures error
-	for _, s := range sources {
-		summary, begun, err := s.copy(ctx, out, sources)
+	for round := roundOf(sources, 0); !round.Over(); {
+		var summary backup.Summary
+		var begun bool
+		_, err := round.Ask(ctx, func(ctx context.Context, at int) (err error) {
+			summary, begun, err = sources[at].copy(ctx, out, sources)
+			return err
+		})
 		if err == nil {
 			return summary, nil
 		}

@@ -90,7 +90,7 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 	for n := len(whole) - 100; n < len(whole); n++ {
 		part := source{"p1", time.Minute, func(context.Context, register.Instance) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(whole[:n])), nil
-		}, nil}
+		}, nil, nil}
 		_, _, err := part.copy(t.Context(), io.Discard, nil)
 		require.Error(t, err, "a proxy has ended the answer after %d bytes", n)
 	}
@@ -105,7 +105,7 @@ func TestASilentProcessIsGivenUp(t *testing.T) {
 		<-ctx.Done()
 		return nil, ctx.Err()
 	}
-	_, begun, err := source{"p1", time.Millisecond, open, nil}.copy(t.Context(), io.Discard, nil)
+	_, begun, err := source{"p1", time.Millisecond, open, nil, nil}.copy(t.Context(), io.Discard, nil)
 	require.ErrorContains(t, err, "p1 has sent nothing")
 	require.False(t, begun)
 }

@@ -27,22 +27,33 @@ type history struct {
 // with a source while that helps, and gives up once none does.
 func (c *history) complete(ctx context.Context, sources []source, first error) error {
 	var failures []error
-	for at := 0; c.next < c.header.Next && c.failed == nil; {
-		if len(failures) == len(sources) || ctx.Err() != nil {
+	round := roundOf(sources, 0)
+	for c.next < c.header.Next && c.failed == nil {
+		if round.Over() || ctx.Err() != nil {
 			return errors.Join(first, errors.Join(failures...))
 		}
-		before, s := c.next, sources[at%len(sources)]
-		status, err := s.status(ctx)
-		if err = cmp.Or(c.unknown, err, c.origin.CheckOrder(status)); err == nil {
-			err = s.read(ctx, before, c.add)
-		}
+		before := c.next
+		at, err := round.Ask(ctx, func(ctx context.Context, at int) error {
+			return c.addFrom(ctx, sources[at])
+		})
 		if c.next == before {
-			failures, at = append(failures, err), at+1
+			failures = append(failures, err)
 		} else {
 			failures = nil
+			round = roundOf(sources, at)
 		}
 	}
 	return c.failed
+}
+
+// addFrom copies the next batches from a source, unless that may have another order.
+func (c *history) addFrom(ctx context.Context, s source) error {
+	status, err := s.status(ctx)
+	err = cmp.Or(c.unknown, err, c.origin.CheckOrder(status))
+	if err != nil {
+		return err
+	}
+	return s.read(ctx, c.next, c.add)
 }
 
 // add copies those batches of a backup that come next. It fails if there are none.

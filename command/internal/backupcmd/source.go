@@ -34,7 +34,14 @@ type source struct {
 	name     string
 	patience time.Duration // How long it may send nothing.
 	open     func(ctx context.Context, from register.Instance) (io.ReadCloser, error)
-	client   *client.Client // Nil for a store.
+	client   *client.Client              // Nil for a store.
+	probe    func(context.Context) error // It returns nil if the process answers.
+}
+
+// roundOf returns a round of the sources that begins at the index first.
+func roundOf(sources []source, first int) *lookup.Round {
+	probe := func(ctx context.Context, at int) error { return sources[at].probe(ctx) }
+	return lookup.NewRound(len(sources), first, probe)
 }
 
 // status is zero if the source tells none. The error says that a later attempt may get one.
@@ -175,7 +182,7 @@ func (b *Backup) overHTTP(c *client.Client) source {
 		}
 		return response.Body, nil
 	}
-	return source{c.BaseURL(), b.Timeout + silence, open, c}
+	return source{c.BaseURL(), b.Timeout + silence, open, c, c.Healthy}
 }
 
 func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) {
@@ -188,5 +195,6 @@ func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) 
 	open := func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		return access.OpenBackup(ctx, u.Host)
 	}
-	return source{u.Host, b.Timeout + silence, open, nil}, nil
+	probe := func(ctx context.Context) error { return access.Ping(ctx, u.Host) }
+	return source{u.Host, b.Timeout + silence, open, nil, probe}, nil
 }

@@ -20,8 +20,8 @@ import (
 // answerTime is how long an answer may take: longer than a process has for a command.
 const answerTime = 12 * time.Second
 
-// connectTime bounds connecting, and again the handshake of TLS. The lookup of a name does not count.
-const connectTime = 5 * time.Second
+// handshakeTime bounds the handshake of TLS.
+const handshakeTime = 5 * time.Second
 
 // client talks to one process. It does not retry: its callers do, and say so.
 type client struct {
@@ -33,21 +33,36 @@ type client struct {
 // do sends a command. It connects first, unless the last connection still works.
 func (c *client) do(ctx context.Context, command string, args ...any) (_ any, err error) {
 	if c.conn == nil || c.conn.Err() != nil {
-		o := []redis.DialOption{
-			redis.DialContextFunc(dial), redis.DialTLSHandshakeTimeout(connectTime),
-			redis.DialReadTimeout(answerTime),
-		}
-		if c.conn, err = redis.DialContext(ctx, "tcp", c.address, append(o, c.options...)...); err != nil {
+		if c.conn, err = c.connect(ctx); err != nil {
 			return nil, err
 		}
+	}
+	if err := lookup.Connected(ctx); err != nil {
+		return nil, err
 	}
 	return redis.DoContext(c.conn, ctx, command, args...)
 }
 
-func dial(ctx context.Context, network, address string) (net.Conn, error) {
-	ctx, cancel := lookup.WithTimeout(ctx, connectTime)
-	defer cancel()
-	return new(net.Dialer).DialContext(ctx, network, address)
+// connect returns a connection that is ready for a command. The handshake of package redis ignores ctx, so
+// the end of ctx closes the socket meanwhile.
+func (c *client) connect(ctx context.Context) (redis.Conn, error) {
+	keep := func() bool { return true }
+	dial := func(ctx context.Context, network, address string) (net.Conn, error) {
+		socket, err := lookup.Dial(ctx, network, address)
+		if err == nil {
+			keep = context.AfterFunc(ctx, func() { _ = socket.Close() }) // It has carried no command.
+		}
+		return socket, err
+	}
+	o := []redis.DialOption{
+		redis.DialContextFunc(dial), redis.DialTLSHandshakeTimeout(handshakeTime),
+		redis.DialReadTimeout(answerTime),
+	}
+	conn, err := redis.DialContext(ctx, "tcp", c.address, append(o, c.options...)...)
+	if !keep() {
+		return nil, context.Cause(ctx)
+	}
+	return conn, err
 }
 
 func (c *client) close() {
@@ -98,6 +113,17 @@ func (a Access) client(address string) (*client, error) {
 		o = append(o, redis.DialUseTLS(true), redis.DialTLSConfig(config))
 	}
 	return &client{address: address, options: o}, nil
+}
+
+// Ping returns nil if the process at an address answers.
+func (a Access) Ping(ctx context.Context, address string) error {
+	client, err := a.client(address)
+	if err != nil {
+		return err
+	}
+	defer client.close()
+	_, err = client.do(ctx, "PING")
+	return err
 }
 
 // password returns the password, which may be empty. Either flag overrides both variables.

@@ -1,0 +1,49 @@
+//go:build long
+
+package backupcmd
+
+import (
+	"context"
+	"io"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"github.com/tidwall/redcon"
+
+	"paxon/internal/lookup/lookuptest"
+)
+
+func TestABackupLeavesADeadName(t *testing.T) {
+	t.Parallel()
+	b := command(t, lookuptest.DeadURL, serve(t, broadcasting(t)))
+	ctx, _ := lookuptest.DeadNames(t)
+	_, err := b.fetch(ctx, io.Discard)
+	require.NoError(t, err)
+}
+
+// The frozen process never answers AUTH. The test ends the command once the other one is asked.
+func TestTheBackupOfAStoreLeavesAFrozenProcess(t *testing.T) {
+	t.Parallel()
+	frozen := lookuptest.Frozen(t)
+	live := lookuptest.Frozen(t) // The server below thaws it.
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	commands := make(chan string, 100)
+	go func() {
+		_ = redcon.Serve(live, func(c redcon.Conn, command redcon.Command) { // It ends with the test.
+			name := string(command.Args[0])
+			commands <- name
+			if name == "PAXON.BACKUP" {
+				cancel()
+			}
+			c.WriteString("OK")
+		}, nil, nil)
+	}()
+	b := command(t, "redis://"+frozen.Addr().String(), "redis://"+live.Addr().String())
+	b.Password = "secret"
+	_, err := b.fetch(ctx, io.Discard)
+	require.Error(t, err)
+	require.NotContains(t, err.Error(), frozen.Addr().String(), "it was awaited")
+	require.Equal(t, []string{"AUTH", "PING", "AUTH", "PAXON.BACKUP"},
+		[]string{<-commands, <-commands, <-commands, <-commands})
+}

@@ -1,0 +1,50 @@
+//go:build long
+
+package clientcmd
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/lookup/lookuptest"
+	"paxon/tob"
+)
+
+func TestSendLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
+	t.Parallel()
+	live := serving(t, delivering(t, "demo", false))
+	o := &Send{Attempts: 1, Timeout: time.Minute}
+	aim(t, &o.Connection, []string{lookuptest.DeadURL, live})
+	ctx, lookups := lookuptest.DeadNames(t)
+	var out, notes strings.Builder
+	note := func(format string, args ...any) { notes.WriteString(fmt.Sprintln(format, args)) }
+	require.NoError(t, o.Lines(ctx, strings.NewReader("a\nb\n"), &out, note))
+	require.Len(t, strings.Fields(out.String()), 2)
+	require.Equal(t, positionsAt(t, []string{live}), out.String())
+	require.EqualValues(t, 1, lookups.Load())
+	require.Contains(t, notes.String(), "another process has answered")
+}
+
+func TestAMessageThatIsGivenUpIsNotInDoubt(t *testing.T) {
+	t.Parallel()
+	refusing := serving(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost {
+			refuseWith(w, http.StatusUnauthorized, "unauthorized")
+		}
+	}))
+	o := &Send{Attempts: 1, Timeout: time.Minute}
+	aim(t, &o.Connection, []string{lookuptest.DeadURL, refusing})
+	s, err := o.sender(t.Logf)
+	require.NoError(t, err)
+	s.name, s.named, s.given = tob.Client{Born: 1}, true, true
+	ctx, _ := lookuptest.DeadNames(t)
+	err = s.send(ctx, []byte("a"), io.Discard)
+	require.ErrorContains(t, err, "answered 401")
+	require.NotContains(t, err.Error(), "may be delivered")
+}

@@ -1,0 +1,29 @@
+//go:build long
+
+package node_test
+
+import (
+	"net/http/httptest"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/lookup/lookuptest"
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+)
+
+func TestAJoinPassesTwoDeadNames(t *testing.T) {
+	t.Parallel()
+	member := httptest.NewServer(api.New(nodetest.New(t, nodetest.Config{Processes: 1}).Node(1)))
+	t.Cleanup(member.Close)
+	c := node.Config{Dir: "dir", JoinAs: "new:1", Log: "panic"}
+	c.Storage.FS = vfs.NewMem()
+	c.Joining.Via = []string{lookuptest.DeadURL, lookuptest.DeadURL, member.URL}
+	ctx, _ := lookuptest.DeadNames(t)
+	c, err := c.Enroll(ctx)
+	require.NoError(t, err)
+	require.EqualValues(t, 2, c.Process)
+}
