@@ -8,6 +8,8 @@ import (
 	"sync"
 
 	"github.com/sirupsen/logrus"
+
+	"paxon/internal/text"
 )
 
 // Kind names a condition in /v1/status and in the metric paxon_warning. A released Kind keeps its text.
@@ -62,14 +64,15 @@ func Of(log logrus.FieldLogger) *Board {
 	return &Board{}
 }
 
-// Set replaces the warning of a kind. An empty text ends it.
-func (b *Board) Set(kind Kind, text string) { b.SetFor(kind, "", text) }
+// Set replaces the warning of a kind. An empty one ends it. The Board keeps only one bounded line of it, so
+// the caller logs an error that it quotes, and puts the advice at the beginning or at the end.
+func (b *Board) Set(kind Kind, warning string) { b.SetFor(kind, "", warning) }
 
 // SetFor is Set for a kind that has one warning for each subject, such as a peer.
-func (b *Board) SetFor(kind Kind, subject, text string) {
+func (b *Board) SetFor(kind Kind, subject, warning string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if text == "" {
+	if warning == "" {
 		delete(b.texts[kind], subject)
 		return
 	}
@@ -79,7 +82,7 @@ func (b *Board) SetFor(kind Kind, subject, text string) {
 	if b.texts[kind] == nil {
 		b.texts[kind] = map[string]string{}
 	}
-	b.texts[kind][subject] = text
+	b.texts[kind][subject] = text.Brief(warning)
 }
 
 // All returns the warnings by their kind. It joins those of one kind in the order of their subjects.

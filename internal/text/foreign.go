@@ -42,6 +42,22 @@ func OneLine(s string) string {
 	}, s)
 }
 
+// The bounds of Brief, in bytes.
+const (
+	maxBrief  = 2000
+	briefTail = 500
+)
+
+// Brief is OneLine for a text that quotes an error of any length. The result has at most 2,000 bytes. A
+// longer text loses its middle, because the reason is at the beginning and the advice is at the end.
+func Brief(s string) string {
+	const gap = " [...] "
+	if len(s) > maxBrief {
+		s = s[:maxBrief-briefTail-len(gap)] + gap + s[len(s)-briefTail:]
+	}
+	return OneLine(strings.ToValidUTF8(s, "?")) // U+FFFD would be longer than the byte that it replaces.
+}
+
 // Inert is OneLine for a cell of a CSV file. It also keeps a spreadsheet from taking the text for a formula.
 // Some split cells at semicolons. A negative number stays as it is.
 func Inert(cell string) string {

@@ -37,3 +37,16 @@ func TestInert(t *testing.T) {
 		assert.Equal(t, want, text.Inert(cell))
 	}
 }
+
+func TestBrief(t *testing.T) {
+	require.Equal(t, "Zürich: a b?", text.Brief("Zürich: a\nb\xff"))
+	for _, middle := range []string{"line\n", "👩", "a\xff", "\x1b[2J"} {
+		for _, reason := range []string{"reason:", "reason: "} { // A cut meets different bytes.
+			brief := text.Brief(reason + strings.Repeat(middle, 100_000) + ": advice")
+			require.LessOrEqual(t, len(brief), 2000)
+			require.True(t, text.IsPlain(brief), "%q", brief)
+			require.Regexp(t, `^reason:.* \[\.\.\.\] .*: advice$`, brief)
+			require.Equal(t, brief, text.Brief(brief))
+		}
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/text"
 	"paxon/kv"
 )
 
@@ -88,7 +89,7 @@ func (c *call) info() error {
 		}
 		fmt.Fprintf(&b, "# %s\r\n", section.Name)
 		for _, f := range section.Fields {
-			fmt.Fprintf(&b, "%s:%s\r\n", f.Name, f.Value)
+			fmt.Fprintf(&b, "%s:%s\r\n", f.Name, text.Brief(f.Value)) // An engine may quote its failure.
 		}
 	}
 	return c.verbatim(b.String())
