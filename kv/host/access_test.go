@@ -72,6 +72,47 @@ func TestExposed(t *testing.T) {
 	}
 }
 
+// The key of redisTLS is cut off, so a warning has its path.
+func TestThePortForMetricsShowsTheTextOfAWarningOnlyForThePassword(t *testing.T) {
+	authority := securetest.New(t)
+	for name, k := range map[string]struct {
+		password              string
+		certificates          bool
+		toStranger, toBearers bool
+	}{
+		"no credentials": {toStranger: true, toBearers: true},
+		"password":       {password: "pass word", toBearers: true},
+		"certificates":   {certificates: true},
+		"both":           {password: "pass word", certificates: true, toBearers: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			addresses, err := ports.Free(1)
+			require.NoError(t, err)
+			files := authority.Process("test", 1)
+			if !k.certificates {
+				files.CA = ""
+			}
+			p, err := host.Open(host.Config{
+				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "fatal",
+				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0",
+				RedisTLS: files, RequirePass: k.password,
+			})
+			require.NoError(t, err)
+			defer func() { require.NoError(t, p.Close()) }()
+			require.NoError(t, os.Truncate(files.Key, 0))
+			status := func(token string) string {
+				_, text := fetch(t, http.MethodGet, "http://"+p.Metrics().String()+"/v1/status", token)
+				return text
+			}
+			require.Eventually(t, func() bool { // A status does not wait long for the disk.
+				return strings.Contains(status(""), `"warnings":{"files":`)
+			}, patience, time.Millisecond)
+			require.Equal(t, k.toStranger, strings.Contains(status(""), filepath.Base(files.Key)))
+			require.Equal(t, k.toBearers, strings.Contains(status("pass word"), filepath.Base(files.Key)))
+		})
+	}
+}
+
 func fetch(t *testing.T, method, url, token string) (code int, text string) {
 	t.Helper()
 	level := strings.NewReader(`{"level":"fatal"}`)

@@ -28,9 +28,16 @@ func (p *Process) serveMetrics(c Config, expiry *kv.Expiry) error {
 	p.monitor = api.ServeMonitor(m, listener, api.Access{
 		PublicReads: true, Tokens: c.passwords(),
 		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
+		HideReasons: c.onlyCertificates(),
 	})
 	p.log.WithField("metrics", p.monitor.Addr().String()).Info("serving")
 	return nil
+}
+
+// onlyCertificates reports whether certificates are the only credentials of clients. The server for metrics
+// has no TLS, so it cannot check those.
+func (c Config) onlyCertificates() bool {
+	return c.RedisTLS.CA != "" && c.RequirePass == "" && c.RequirePassFile == ""
 }
 
 // Metrics returns the address where the server for metrics listens, or nil if there is none.

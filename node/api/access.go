@@ -24,7 +24,11 @@ type Access struct {
 	// TokenFileKey is the key of TokenFile in the configuration, for metrics. The default is apiTokenFile.
 	TokenFileKey string
 	// PublicReads lets every client make GET requests. Only other requests then need a certificate or token.
+	// A client without them sees the kinds of the warnings, and not their texts.
 	PublicReads bool
+	// HideReasons shows the texts of warnings, and why the process has stopped, to no client. It is for a
+	// server without credentials whose process has some on another port.
+	HideReasons bool
 }
 
 func accessOf(c node.Config) Access {
@@ -38,11 +42,12 @@ type guard struct {
 	files       *secure.Watch                   // Of tls.
 	tokens      *secure.Secrets
 	publicReads bool
+	hideReasons bool
 	broken      bool // The files could not be read at the start, so no request is admitted.
 }
 
 func newGuard(a Access, log logrus.FieldLogger) *guard {
-	g := &guard{publicReads: a.PublicReads}
+	g := &guard{publicReads: a.PublicReads, hideReasons: a.HideReasons}
 	var tokensErr, tlsErr error
 	g.tokens, tokensErr = secure.NewSecrets(a.Tokens, a.TokenFile, log)
 	if !a.TLS.IsZero() {
@@ -69,7 +74,7 @@ func (g *guard) before(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		public, err := g.public(r), g.transport(r)
 		if err == nil && !public {
-			err = g.credentials(w, r)
+			err = g.credentials(w.Header(), r)
 		}
 		if public || err != nil {
 			// A stranger must not hold a connection by a body that never comes.
@@ -106,8 +111,8 @@ func (g *guard) transport(r *http.Request) error {
 	return nil
 }
 
-// credentials returns why a client is not admitted, or nil.
-func (g *guard) credentials(w http.ResponseWriter, r *http.Request) error {
+// credentials returns why a client is not admitted, or nil. It adds the challenge for a token to answer.
+func (g *guard) credentials(answer http.Header, r *http.Request) error {
 	if err := g.certificate(r); err != nil {
 		return err
 	}
@@ -122,7 +127,7 @@ func (g *guard) credentials(w http.ResponseWriter, r *http.Request) error {
 		}
 		problem = "an unknown token: expected one that the configuration of this process has"
 	}
-	w.Header().Set("WWW-Authenticate", `Bearer realm="paxon"`)
+	answer.Set("WWW-Authenticate", `Bearer realm="paxon"`)
 	return refusal(http.StatusUnauthorized, "unauthorized", "%s", problem)
 }
 

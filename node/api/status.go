@@ -136,7 +136,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	defer cancel()
 	s, err := h.monitor.Status(ctx)
 	if err != nil {
-		answerError(w, err)
+		answerError(w, h.shownError(r, err))
 		return
 	}
 	var out status
@@ -148,10 +148,10 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if m := s.Replica; m != nil {
 		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
-	out.Damaged, out.Warnings = s.Damaged(), s.Warnings()
+	out.Damaged, out.Warnings = s.Damaged(), h.shownWarnings(r, s.Warnings())
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
-		out.Ready, out.Problem = false, err.Error()
+		out.Ready, out.Problem = false, h.shownError(r, err).Error()
 	}
 	answer(w, http.StatusOK, out)
 }
@@ -233,7 +233,7 @@ func (h *handler) health(w http.ResponseWriter, r *http.Request) {
 	// A restart of a process without its directory would lose what it has in memory.
 	spared := r.URL.Query().Get("exclude") == "directory"
 	if err := h.monitor.Healthy(ctx); err != nil && (!spared || !errors.Is(err, node.ErrDirectoryGone)) {
-		answerError(w, err)
+		answerError(w, h.shownError(r, err))
 		return
 	}
 	_, _ = w.Write([]byte("ok\n"))
@@ -243,7 +243,7 @@ func (h *handler) ready(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTime)
 	defer cancel()
 	if err := h.monitor.Ready(ctx); err != nil {
-		answerError(w, err)
+		answerError(w, h.shownError(r, err))
 		return
 	}
 	answer(w, http.StatusOK, struct {

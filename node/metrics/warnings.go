@@ -8,6 +8,7 @@ import (
 
 // Warnings returns the conditions that last, and that may end in an outage or a loss. None of them makes the
 // process unready. The keys are the kinds that docs/monitoring.md lists, and the values are for people.
+// A value may quote the state of a machine, or the path of a secret's file.
 func (s Status) Warnings() map[string]string {
 	if s.board == nil {
 		return nil
@@ -21,8 +22,8 @@ func (m *Monitor) reviewFiles() (map[string]filesState, error) {
 	for key, s := range states {
 		text := ""
 		if s.Refused != nil {
-			text = fmt.Sprintf("it cannot use the files under %s, and would not start with them: %v",
-				key, s.Refused)
+			text = fmt.Sprintf("it cannot use the files under %s, and would not start with them: %v: "+
+				"correct the files", key, s.Refused)
 		}
 		lasting.Of(m.Log()).SetFor(lasting.Files, key, text)
 	}
@@ -35,6 +36,6 @@ func collectWarnings(out emitter, warnings map[string]string) {
 		out.flag("paxon_warning", "1 while the status has a warning of this kind.",
 			warnings[string(kind)] != "", "kind", string(kind))
 	}
-	out.flag("paxon_image_failing", "1 while the last snapshot of a replica has failed.",
+	out.flag("paxon_image_failing", "1 while a replica or its peer needs a snapshot, and the last has failed.",
 		warnings[string(lasting.Snapshot)] != "")
 }

@@ -35,7 +35,9 @@ also counts the instances that it has not applied. PENDING counts its messages
 in flight.
 
 The warnings of each process that has answered follow the table, such as why its
-snapshots fail. They change neither its state nor the exit status.
+snapshots fail. They change neither its state nor the exit status. A server with
+credentials shows only their kinds to a client without them. The token of a
+store is its password.
 
 With a Byzantine variant, the view, the lag and "serving" need the word of f + 1
 processes, if so many have answered. A leader that has signed two proposals for
