@@ -22,14 +22,15 @@ func (h *host) reviewWarnings(s *Status) {
 		}
 		board.Set(kind, text)
 	}
-	show(lasting.Snapshot, s.SnapshotFailure != "", "its last snapshot has failed, so its history grows: "+
-		`%s: see "Snapshots fail" in docs/recovery.md`, s.SnapshotFailure)
+	harm := h.harmWithoutSnapshot()
+	show(lasting.Snapshot, s.SnapshotFailure != "" && harm != "", "its last snapshot has failed, so %s: "+
+		`%s: see "Snapshots fail" in docs/recovery.md`, harm, s.SnapshotFailure)
 	undigested := h.counts.undigested.Load()
 	show(lasting.Digest, undigested != nil, "its last digest has failed, so its state is not compared: %v: "+
 		"correct the machine's Snapshot", causeOf(undigested))
 	unfetched := h.counts.unfetched.Load()
-	show(lasting.Fetch, unfetched != nil && s.NeedsImage, "its last fetch of a snapshot has failed: %v",
-		causeOf(unfetched))
+	show(lasting.Fetch, unfetched != nil && s.NeedsImage, "its last fetch of a snapshot has failed: %v: "+
+		"check that peer, the link to it, and the room on this disk", causeOf(unfetched))
 	differing := h.part.Differing()
 	show(lasting.Differs, len(differing) > 0, "its results or its state differ from those of %v: see "+
 		`"replicas differ" in its log, and "When something fails" in docs/machines.md`, differing)
@@ -44,6 +45,18 @@ func (h *host) reviewWarnings(s *Status) {
 	if !s.NeedsImage {
 		h.counts.unfetched.Store(nil)
 	}
+}
+
+// harmWithoutSnapshot says what follows if the replica cannot write a snapshot. It is empty if nothing needs
+// one. It runs on the event loop.
+func (h *host) harmWithoutSnapshot() string {
+	if h.part.DropsBehindImages() {
+		return "its history grows"
+	}
+	if lacking := h.part.Lacking(); len(lacking) > 0 {
+		return fmt.Sprintf("%v cannot catch up from it", lacking)
+	}
+	return ""
 }
 
 // digested is state.Config.Digested.

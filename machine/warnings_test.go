@@ -1,8 +1,10 @@
 package machine_test
 
 import (
+	"errors"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/text"
 	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
@@ -59,7 +62,7 @@ func TestAFollowerShowsAFailedSnapshotUntilOneSucceeds(t *testing.T) {
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		require.Contains(t, get("/metrics"), `paxon_image_failing{process="p1"} 1`)
 		require.Contains(t, get("/metrics"), `paxon_warning{kind="snapshot",process="p1"} 1`)
-		require.Regexp(t, `"warnings":{"snapshot":"[^"]*busy, try later`, get("/v1/status"))
+		require.Regexp(t, `"warnings":{"snapshot":"[^"]*history grows[^"]*busy, try later`, get("/v1/status"))
 		require.Contains(t, get("/readyz"), "ready")
 
 		broken.Store(false)
@@ -135,5 +138,70 @@ func TestWrongClocksAreWarnings(t *testing.T) {
 		require.Contains(c.t, c.warnings(3), "time")
 		set(time.Hour, 1, 2, 3)
 		require.Empty(c.t, c.warnings(3))
+	})
+}
+
+func TestAWarningWithALongErrorIsOneBoundedLine(t *testing.T) {
+	long := errors.New("the first entry" + strings.Repeat("\nan entry with \xff", 20_000))
+	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
+		c.ImageBytes, c.DigestEvery = 1, time.Second
+		m.snapshot = func(machine.Image) (machine.Image, error) { return nil, long }
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.pass(3 * time.Second)
+		advices := map[string]string{"snapshot": "docs/recovery.md", "digest": "the machine's Snapshot"}
+		for kind, advice := range advices {
+			warning := c.warnings(1)[kind]
+			require.LessOrEqual(c.t, len(warning), 2000, kind)
+			require.True(c.t, text.IsPlain(warning), kind)
+			require.Regexp(c.t, "the first entry.*"+advice+"$", warning)
+		}
+		require.Contains(c.t, c.status(1).SnapshotFailure, long.Error())
+	})
+}
+
+func TestADurableReplicaWarnsOfAFailedSnapshotOnlyWhileAPeerNeedsOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var broken [4]atomic.Bool // By process.
+		at := map[process.ID]*machine.Replica[*syncing]{}
+		c := nodetest.New(t, nodetest.Config{Open: func(n node.Config) (*node.Node, error) {
+			m := &syncing{counter: newCounter()}
+			breakable(m.counter, &broken[n.Process])
+			r, err := machine.Open(machine.Config{Node: n, Silence: 4 * time.Second}, m)
+			require.NoError(t, err)
+			at[n.Process] = r
+			return r.Node(), nil
+		}})
+		warning := func(id process.ID) string {
+			s, err := at[id].Monitor().Status(t.Context())
+			require.NoError(t, err)
+			return s.Warnings()["snapshot"]
+		}
+		pass := func(d time.Duration) { require.NoError(t, wait.For(t.Context(), d)) }
+		c.AwaitLeader()
+		c.Stop(3)
+		for range 20 {
+			_, err := at[1].Do(t.Context(), nil)
+			require.NoError(t, err)
+		}
+		for _, id := range []process.ID{1, 2} {
+			require.NoError(t, at[id].CatchUp(t.Context()))
+			_, err := at[id].Truncate(t.Context())
+			require.NoError(t, err)
+			broken[id].Store(true)
+		}
+		c.Start(3)
+		pass(10 * time.Second)
+		for range 100 { // The warning does not pause between two attempts.
+			pass(100 * time.Millisecond)
+			require.Contains(t, warning(1), "so [p3] cannot catch up from it")
+			require.Contains(t, warning(2), errBusy.Error())
+		}
+
+		broken[2].Store(false)
+		pass(10 * time.Second)
+		require.NoError(t, at[3].Monitor().Ready(t.Context()))
+		require.Empty(t, warning(1))
+		require.Empty(t, warning(2))
 	})
 }

@@ -77,8 +77,8 @@ func (w worker) Snapshot(done func()) {
 		default:
 			w.counts.failed.Add(1)
 			w.counts.unwritten.Store(&err)
-			w.node.Log().WithError(err).Warn("writing a snapshot has failed, and will be retried: " +
-				"the history grows until then: make room on the disk, or correct the machine")
+			w.node.Log().WithError(err).Warn("writing a snapshot has failed, and will be retried " +
+				"while one is needed: make room on the disk, or correct the machine")
 		}
 		return nil
 	})

@@ -168,7 +168,8 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $labels.process }} of {{ $labels.job }} cannot write a snapshot, so its history grows.
+            {{ $labels.process }} of {{ $labels.job }} cannot write a snapshot.
+            Its history grows, or with a Durable machine a peer cannot catch up from it.
             Delete nothing before "paxon status" has shown why.
 
       - alert: PaxonReplicasDiffer

@@ -422,7 +422,8 @@ tests:
           - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
             exp_annotations:
               summary: >-
-                p1 of paxon cannot write a snapshot, so its history grows.
+                p1 of paxon cannot write a snapshot.
+                Its history grows, or with a Durable machine a peer cannot catch up from it.
                 Delete nothing before "paxon status" has shown why.
       - {alertname: PaxonWarningLasts, eval_time: 60m}
       - {alertname: PaxonSnapshotsFailing, eval_time: 65m}

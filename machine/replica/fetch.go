@@ -137,6 +137,7 @@ func (p *Part) want(v view) {
 func (p *Part) onWant(q *peer, m Want) {
 	v := p.view()
 	if least := max(m.Least, v.first); v.image.Next < least {
+		q.lacks = m.Least
 		if p.pause.lasts() {
 			p.decline(q)
 			return

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"paxon/machine/state"
+	"paxon/process"
 	"paxon/register"
 )
 
@@ -27,6 +28,22 @@ func (v view) saved() register.Instance {
 		return v.applied.Synced
 	}
 	return max(v.image.Next, 1)
+}
+
+// DropsBehindImages reports whether the history grows without images. That of a Durable machine does so only
+// in a variant with liars, where a certified image bounds it.
+func (p *Part) DropsBehindImages() bool {
+	return p.worker != nil && (p.byzantine != nil || !p.view().durable())
+}
+
+// Lacking returns the peers that have asked for a new image, and have not caught up. They may be down.
+func (p *Part) Lacking() (peers []process.ID) {
+	for _, q := range p.peers {
+		if q.lacks > 0 {
+			peers = append(peers, q.id)
+		}
+	}
+	return peers
 }
 
 // Truncate saves the machine soon, and then drops the history below an instance that is applied. It

@@ -95,6 +95,9 @@ type peer struct {
 	sums   comparison
 	clock  answer
 	build  build
+	// lacks is the instance that it must reach, if it has asked for an image that was not here. Unlike the
+	// loan, it outlasts a failure to write that image. It is 0 once the peer has got there in any way.
+	lacks register.Instance
 	// reaches is the instance that its state and history reach in this incarnation, 0 if that is unknown.
 	reaches register.Instance
 	stance  Stance // The last one.
@@ -322,6 +325,9 @@ func (p *Part) onReport(q *peer, m Report) {
 		q.stuck = 0
 	}
 	q.loan.extend(q.report, m, p.silence)
+	if min(m.Applied, m.Next) >= q.lacks {
+		q.lacks = 0
+	}
 	q.report, q.up = m, p.timeout
 	q.sums.offer(m)
 	p.noteState(q, m)
