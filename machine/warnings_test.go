@@ -205,3 +205,25 @@ func TestADurableReplicaWarnsOfAFailedSnapshotOnlyWhileAPeerNeedsOne(t *testing.
 		require.Empty(t, warning(2))
 	})
 }
+
+// Among liars, a certified snapshot bounds the history of each machine.
+func TestTheHistoryOfADurableReplicaAmongLiarsNeedsSnapshots(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var r *machine.Replica[*syncing]
+		config := byzantine()
+		config.Open = func(n node.Config) (_ *node.Node, err error) {
+			m := &syncing{counter: newCounter()}
+			m.snapshot = func(machine.Image) (machine.Image, error) { return nil, errBusy }
+			r, err = machine.Open(machine.Config{Node: n, ImageBytes: 2000}, m)
+			require.NoError(t, err)
+			return r.Node(), nil
+		}
+		nodetest.New(t, config)
+		_, err := r.Do(t.Context(), make([]byte, 2000))
+		require.NoError(t, err)
+		require.NoError(t, wait.For(t.Context(), 8*time.Second))
+		s, err := r.Monitor().Status(t.Context())
+		require.NoError(t, err)
+		require.Contains(t, s.Warnings()["snapshot"], "its history grows")
+	})
+}
