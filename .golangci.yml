@@ -226,6 +226,7 @@ linters:
             - paxon/internal/budget
             - paxon/internal/ports
             - paxon/internal/span
+            - paxon/internal/text
             - paxon/kv$
         broken:
           files:

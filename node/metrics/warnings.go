@@ -36,6 +36,6 @@ func collectWarnings(out emitter, warnings map[string]string) {
 		out.flag("paxon_warning", "1 while the status has a warning of this kind.",
 			warnings[string(kind)] != "", "kind", string(kind))
 	}
-	out.flag("paxon_image_failing", "1 while a replica or its peer needs a snapshot, and the last has failed.",
+	out.flag("paxon_image_failing", "1 while a snapshot is needed, and the last one has failed.",
 		warnings[string(lasting.Snapshot)] != "")
 }
