@@ -23,7 +23,7 @@ func TestSendLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
 	aim(t, &o.Connection, []string{lookuptest.DeadURL, live})
 	ctx, lookups := lookuptest.DeadNames(t)
 	var out, notes strings.Builder
-	note := func(format string, args ...any) { notes.WriteString(fmt.Sprintln(format, args)) }
+	note := func(format string, args ...any) { _, _ = fmt.Fprintf(&notes, format, args...) }
 	require.NoError(t, o.Lines(ctx, strings.NewReader("a\nb\n"), &out, note))
 	require.Len(t, strings.Fields(out.String()), 2)
 	require.Equal(t, positionsAt(t, []string{live}), out.String())
