@@ -2,6 +2,7 @@ package lookup
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -15,7 +16,13 @@ const (
 	headStart = time.Second
 	// stagger is the time between the starts of two probes or dials. It favours the earlier one.
 	stagger = 250 * time.Millisecond
+	// lastResort is how long a process may take to connect before one that is not ready takes over.
+	lastResort = 3 * time.Second
 )
+
+// ErrUnready is the result of a probe if a process is not ready, and yet better than none. That process takes
+// over only after a longer wait, because the slow one may be ready.
+var ErrUnready = errors.New("the process answers, and is not ready")
 
 // Request goes to the process with the index at. It returns once ctx has ended.
 type Request func(ctx context.Context, at int) error
@@ -28,7 +35,8 @@ type Round struct {
 }
 
 // NewRound returns a Round that begins at the process first, and wraps around. The probe returns nil if a
-// process answers. It must have no effect there, and it runs on other goroutines.
+// process can serve the request, and may return ErrUnready. It must have no effect there, and it runs on
+// other goroutines.
 func NewRound(processes, first int, probe Request) *Round {
 	r := &Round{probe: probe}
 	for i := range processes {
@@ -74,8 +82,10 @@ func (r *Round) Ask(ctx context.Context, ask Request) (at int, err error) {
 
 // answers probes a process after a pause, until it answers or ctx ends.
 func (r *Round) answers(ctx context.Context, at int, pause time.Duration) bool {
+	begun := time.Now()
 	for wait.For(ctx, pause) == nil {
-		if r.probe(ctx, at) == nil {
+		err := r.probe(ctx, at)
+		if err == nil || errors.Is(err, ErrUnready) && time.Since(begun) >= lastResort {
 			return true
 		}
 		pause = headStart

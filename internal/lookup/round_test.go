@@ -170,3 +170,15 @@ func TestAConnectionThatComesTooLateCarriesNoByte(t *testing.T) {
 		require.Empty(t, string(<-received))
 	})
 }
+
+func TestAProcessThatIsNotReadyIsTheLastResort(t *testing.T) {
+	for first, want := range map[time.Duration]int{2 * time.Second: 0, dead: 1} {
+		synctest.Test(t, func(t *testing.T) {
+			p := &processes{times: []time.Duration{first, quick}}
+			round := lookup.NewRound(2, 0, func(context.Context, int) error { return lookup.ErrUnready })
+			_, err := round.Ask(t.Context(), p.ask)
+			require.NoError(t, err)
+			require.Equal(t, []int{want}, p.sent)
+		})
+	}
+}

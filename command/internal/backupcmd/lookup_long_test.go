@@ -5,6 +5,7 @@ package backupcmd
 import (
 	"context"
 	"io"
+	"net/http"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -44,6 +45,34 @@ func TestTheBackupOfAStoreLeavesAFrozenProcess(t *testing.T) {
 	_, err := b.fetch(ctx, io.Discard)
 	require.Error(t, err)
 	require.NotContains(t, err.Error(), frozen.Addr().String(), "it was awaited")
-	require.Equal(t, []string{"AUTH", "PING", "AUTH", "PAXON.BACKUP"},
+	require.Equal(t, []string{"AUTH", "EXISTS", "AUTH", "PAXON.BACKUP"},
 		[]string{<-commands, <-commands, <-commands, <-commands})
+}
+
+func TestASlowProcessKeepsItsTurnInABackup(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		stale bool
+		ready int // The other one's answer to a probe.
+	}{
+		"the order chooses a stale backup": {true, http.StatusOK},
+		"the other one is not ready":       {false, http.StatusServiceUnavailable},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			other := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				switch r.URL.Path {
+				case "/readyz":
+					w.WriteHeader(c.ready)
+				case "/v1/backup":
+					t.Error("the second process is asked for the backup")
+				}
+			}))
+			ctx, slow := lookuptest.Slow(t, serve(t, broadcasting(t)))
+			b := command(t, slow, other)
+			b.Stale = c.stale
+			_, err := b.fetch(ctx, io.Discard)
+			require.NoError(t, err)
+		})
+	}
 }

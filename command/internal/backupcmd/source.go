@@ -35,12 +35,28 @@ type source struct {
 	patience time.Duration // How long it may send nothing.
 	open     func(ctx context.Context, from register.Instance) (io.ReadCloser, error)
 	client   *client.Client              // Nil for a store.
-	probe    func(context.Context) error // It returns nil if the process answers.
+	ready    func(context.Context) error // It returns nil if the process can serve.
 }
 
-// roundOf returns a round of the sources that begins at the index first.
+// errInOrder keeps a source from taking over from a slow one.
+var errInOrder = errors.New("a stale backup has the data of one process, which the order of --to chooses")
+
+// round returns the round in which the sources are asked to begin a backup.
+func (b *Backup) round(sources []source) *lookup.Round {
+	return lookup.NewRound(len(sources), 0, func(ctx context.Context, at int) error {
+		if b.Stale {
+			return errInOrder
+		}
+		return sources[at].ready(ctx)
+	})
+}
+
+// roundOf returns a round of the sources that may complete a history. It begins at the index first.
 func roundOf(sources []source, first int) *lookup.Round {
-	probe := func(ctx context.Context, at int) error { return sources[at].probe(ctx) }
+	probe := func(ctx context.Context, at int) error {
+		_, err := sources[at].status(ctx)
+		return err
+	}
 	return lookup.NewRound(len(sources), first, probe)
 }
 
@@ -182,7 +198,7 @@ func (b *Backup) overHTTP(c *client.Client) source {
 		}
 		return response.Body, nil
 	}
-	return source{c.BaseURL(), b.Timeout + silence, open, c, c.Healthy}
+	return source{c.BaseURL(), b.Timeout + silence, open, c, c.Ready}
 }
 
 func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) {
@@ -195,6 +211,6 @@ func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) 
 	open := func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		return access.OpenBackup(ctx, u.Host)
 	}
-	probe := func(ctx context.Context) error { return access.Ping(ctx, u.Host) }
-	return source{u.Host, b.Timeout + silence, open, nil, probe}, nil
+	ready := func(ctx context.Context) error { return access.Ready(ctx, u.Host) }
+	return source{u.Host, b.Timeout + silence, open, nil, ready}, nil
 }

@@ -39,12 +39,6 @@ func askAll[T any](ctx context.Context, processes []*client.Client, timeout time
 	return answers
 }
 
-// roundOf returns a round of the processes that begins at the index first.
-func roundOf(processes []*client.Client, first int) *lookup.Round {
-	probe := func(ctx context.Context, at int) error { return processes[at].Healthy(ctx) }
-	return lookup.NewRound(len(processes), first, probe)
-}
-
 // within asks one process, and waits for the timeout at most. The lookup of its name does not count.
 func within(ctx context.Context, timeout time.Duration, c *client.Client,
 	ask func(context.Context, *client.Client) error,

@@ -33,10 +33,13 @@ func TestSendLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
 
 func TestAMessageThatIsGivenUpIsNotInDoubt(t *testing.T) {
 	t.Parallel()
+	live := delivering(t, "demo", false)
 	refusing := serving(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Method == http.MethodPost {
+		if r.URL.Path == "/v1/broadcast" {
 			refuseWith(w, http.StatusUnauthorized, "unauthorized")
+			return
 		}
+		live.ServeHTTP(w, r)
 	}))
 	o := &Send{Attempts: 1, Timeout: time.Minute}
 	aim(t, &o.Connection, []string{lookuptest.DeadURL, refusing})
@@ -47,4 +50,42 @@ func TestAMessageThatIsGivenUpIsNotInDoubt(t *testing.T) {
 	err = s.send(ctx, []byte("a"), io.Discard)
 	require.ErrorContains(t, err, "answered 401")
 	require.NotContains(t, err.Error(), "may be delivered")
+}
+
+func TestSendStaysWithASlowProcessIfTheOtherCannotServe(t *testing.T) {
+	t.Parallel()
+	unready := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/healthz" {
+			refuseWith(w, http.StatusServiceUnavailable, "no leader")
+		}
+	})
+	for name, other := range map[string]http.Handler{
+		"not ready": unready, "another cluster": delivering(t, "other", false),
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo", false)))
+			o := &Send{Attempts: 1, Timeout: time.Minute}
+			aim(t, &o.Connection, []string{slow, serving(t, other)})
+			o.cluster = "demo"
+			note := func(format string, args ...any) { t.Errorf(format, args...) }
+			require.NoError(t, o.Lines(ctx, strings.NewReader("a\n"), io.Discard, note))
+		})
+	}
+}
+
+func TestMembersPrefersASlowProcessToOneThatIsNotReady(t *testing.T) {
+	t.Parallel()
+	unready := serving(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/readyz":
+			refuseWith(w, http.StatusServiceUnavailable, "no leader")
+		case "/v1/members":
+			t.Error("the process that is not ready is asked for the members")
+		}
+	}))
+	ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo", false)))
+	m := &Members{Format: "text"}
+	aim(t, &m.Connection, []string{slow, unready})
+	require.NoError(t, m.List(ctx, io.Discard))
 }

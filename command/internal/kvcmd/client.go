@@ -65,6 +65,12 @@ func (c *client) connect(ctx context.Context) (redis.Conn, error) {
 	return conn, err
 }
 
+// ready reads a key, and drops the answer.
+func (c *client) ready(ctx context.Context) error {
+	_, err := c.do(ctx, "EXISTS", "paxon")
+	return err
+}
+
 func (c *client) close() {
 	if c.conn != nil {
 		_ = c.conn.Close() // Each command has had its answer or its error.
@@ -115,15 +121,14 @@ func (a Access) client(address string) (*client, error) {
 	return &client{address: address, options: o}, nil
 }
 
-// Ping returns nil if the process at an address answers.
-func (a Access) Ping(ctx context.Context, address string) error {
+// Ready returns nil if the process at an address serves a read, for which it needs a quorum.
+func (a Access) Ready(ctx context.Context, address string) error {
 	client, err := a.client(address)
 	if err != nil {
 		return err
 	}
 	defer client.close()
-	_, err = client.do(ctx, "PING")
-	return err
+	return client.ready(ctx)
 }
 
 // password returns the password, which may be empty. Either flag overrides both variables.
