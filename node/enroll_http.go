@@ -38,7 +38,7 @@ func (j Joining) asker(log logrus.FieldLogger) (ask asker, end func(), err error
 	if err != nil {
 		return nil, nil, err
 	}
-	probe := func(ctx context.Context, at int) error { return members[at].Healthy(ctx) }
+	probe := func(ctx context.Context, at int) error { return members[at].Ready(ctx) }
 	next := 0
 	ask = func(ctx context.Context, a Applicant) (t Ticket, err error) {
 		round := lookup.NewRound(len(members), next, probe)
