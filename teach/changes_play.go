@@ -171,7 +171,8 @@ func (r *Run) changeCopy(p process.ID) (text string, volatile bool) {
 	_, facts := changes.Cast(r.session.World(), p)
 	var parts []string
 	for _, f := range facts {
-		switch verb, _, _ := strings.Cut(f.Text, " "); verb {
+		verb, _, _ := strings.Cut(f.Text, " ")
+		switch verb {
 		case "promised", "removed":
 			parts = append(parts, f.Text)
 		case "accepted", "saving":

@@ -102,7 +102,8 @@ func TestCASPaxosSurvivesClicks(t *testing.T) {
 // clickOnChanges is click, with the calls that take no value, and with waves that let calls end.
 func clickOnChanges(random *rand.Rand, v *teach.View) teach.Request {
 	call, card := v.Calls[random.IntN(len(v.Calls))], v.Cards[random.IntN(len(v.Cards))]
-	switch n := random.IntN(8); {
+	n := random.IntN(8)
+	switch {
 	case n == 0 && !call.Payload:
 		return teach.Request{Op: "order", Text: card.Name + " " + call.Name + "s"}
 	case n < 3:

@@ -94,7 +94,8 @@ func (a *actor) showAsk(p parcel, m caspaxos.Ask) worded {
 
 // noteAttempt takes the first message of a prepare or an accept, for the stage and the panel.
 func (a *actor) noteAttempt(m caspaxos.Ask) {
-	switch c := a.open; {
+	c := a.open
+	switch {
 	case c == nil:
 	case m.Kind == caspaxos.Prepare:
 		a.rig.rule = c.ruleOfPrepare()

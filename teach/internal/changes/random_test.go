@@ -24,7 +24,9 @@ func wander(t *testing.T, name string, processes int, seed uint64) play {
 	anyone := func() string { return fmt.Sprint("p", 1+random.IntN(processes)) }
 	for n := range 50 {
 		var order string
-		switch coming, dice := p.Session().Coming(), random.IntN(20); {
+		coming := p.Session().Coming()
+		dice := random.IntN(20)
+		switch {
 		case dice < 5:
 			order = fmt.Sprintf("%s %s V%d", anyone(), pick("appends", "appends", "sets", "initialises"), n)
 		case dice < 12:

@@ -163,7 +163,8 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 
 // callFacts shows the last call of a process. The actor is nil if it is down.
 func (r *rig) callFacts(p process.ID, a *actor) []scene.Fact {
-	switch c := r.calls.last(p); {
+	c := r.calls.last(p)
+	switch {
 	case c == nil:
 		return nil
 	case a != nil && a.open == c:
