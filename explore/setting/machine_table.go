@@ -24,7 +24,7 @@ func ofMachines() []Row {
 		{staged("paxos", "emptied", durable, 1), 2616, 13765, 29, true},
 		{staged("paxos", "damaged", memory, 1), 29512, 161610, 47, true},
 		{staged("paxos", "damaged", durable, 1), 27850, 134754, 49, true},
-		{staged("paxos", "lend", durable, 1), 56114, 232937, 38, true},
+		{staged("paxos", "lend", durable, 1), 57242, 236809, 38, true},
 		{staged("paxos", "lend", memory, 1), 286134, 1680628, 36, true},
 		{staged("paxos", "resume", memory, 0), 749, 2938, 38, false},
 		{staged("paxos", "resume", memory, 1), 18278, 87283, 45, true},
@@ -41,7 +41,7 @@ func ofMachines() []Row {
 		{staged("paxos", "overtaken", durable, 0, "storage"), 16234, 169503, 34, true},
 		{staged("paxos", "overtaken", buffered, 1, "storage"), 457139, 5136890, 45, true},
 		{staged("crash-stop", "retry", memory, 1), 1226, 6918, 27, true},
-		{staged("winter", "fetch", durable, 1), 2938, 21735, 25, false},
+		{staged("winter", "fetch", durable, 1), 2990, 22093, 25, false},
 		{staged("fall", "fetch", durable, 1), 6606, 37357, 32, true},
 		{staged("multi", "fetch", durable, 1), 6606, 37357, 32, true},
 	}
