@@ -210,7 +210,7 @@ func TestFreePlayOffersADozen(t *testing.T) {
 
 		p.tap(".variant")
 		p.picture("variants-" + device)
-		require.Equal(t, 12, eval[int](p, `document.querySelectorAll("[data-variant]").length`))
+		require.Equal(t, 13, eval[int](p, `document.querySelectorAll("[data-variant]").length`))
 		require.False(t, eval[bool](p, cut))
 		assert.Empty(t, append(p.findings(), p.flaws(16)...))
 		p.tap("Raft")
