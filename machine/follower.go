@@ -58,7 +58,7 @@ func (h *host) replay() (err error) {
 	return err
 }
 
-// Node is the process under the machine. The caller must not truncate there.
+// Node is the process under the machine. Its Truncate drops nothing: the Follower truncates by itself.
 func (f *Follower) Node() *node.Node { return f.host.node }
 
 // Applied is the first instance that is not applied, or 0 without a valid state.

@@ -221,8 +221,7 @@ func TestARestoredReplicaBeginsWithoutAHorizon(t *testing.T) {
 		client, err := c.Node(1).NewClient(c.ctx)
 		require.NoError(c.t, err)
 		client.Born = 1 // As the client of a newcomer.
-		_, err = c.Node(1).BroadcastAs(c.ctx, tob.Broadcast{Client: client, Sequence: 1})
-		require.NoError(c.t, err)
+		require.Equal(c.t, tob.Delivered, c.at[1].BroadcastPlain(tob.Broadcast{Client: client, Sequence: 1}))
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"paxon/node/nodetest"
 	"paxon/omega"
 	"paxon/process"
+	"paxon/tob"
 )
 
 // job is one run of the job of Lead. It lasts until its context ends.
@@ -91,8 +92,8 @@ func TestADeposedJobOverwritesNothing(t *testing.T) {
 // depose claims the next term in the name of p2, whether or not the holder is in touch.
 func (c *cluster) depose(t *machine.Term) {
 	c.t.Helper()
-	_, err := c.Node(2).Broadcast(c.ctx, state.Claim(t.Number()).Append(state.BeginParcel(nil, 0)))
-	require.NoError(c.t, err)
+	claim := state.Claim(t.Number()).Append(state.BeginParcel(nil, 0))
+	require.Equal(c.t, tob.Delivered, c.at[2].BroadcastPlain(tob.Broadcast{Payload: claim}))
 }
 
 // An image tells that a command was delivered, but not that its term had ended before.

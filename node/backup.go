@@ -120,6 +120,9 @@ func (n *Node) backupPart(
 	})
 }
 
+// unborn is the Born of the client of CatchUp, whose message no instance delivers.
+const unborn = math.MaxUint64
+
 // CatchUp waits until this process has delivered all that any process had delivered before the call. It needs
 // a quorum, and costs one instance, in which readers see no message. The error is one of BroadcastAs.
 func (n *Node) CatchUp(ctx context.Context) error {
@@ -129,7 +132,7 @@ func (n *Node) CatchUp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	client.Born = math.MaxUint64
+	client.Born = unborn
 	if _, err := n.BroadcastAs(ctx, tob.Broadcast{Client: client, Sequence: 1}); !errors.Is(err, ErrExpired) {
 		return err
 	}

@@ -69,6 +69,7 @@ var causes = []cause{
 	sentinel(node.ErrExpired),
 	sentinel(node.ErrForgotten),
 	sentinel(node.ErrUnsigned),
+	sentinel(node.ErrReplica),
 	sentinel(node.ErrRemoved),
 	sentinel(node.ErrUnreadable),
 	sentinel(node.ErrReconfiguring),

@@ -66,6 +66,9 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	if err == nil {
 		err = checkMsgpack(r)
 	}
+	if err == nil { // A process that takes no broadcasts refuses an empty list too.
+		_, err = h.node.SubmitAll(r.Context(), nil, nil)
+	}
 	control := http.NewResponseController(w)
 	if err == nil {
 		if duplex := control.EnableFullDuplex(); duplex != nil {

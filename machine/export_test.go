@@ -1,0 +1,21 @@
+package machine
+
+import "paxon/tob"
+
+// BroadcastPlain broadcasts a message that the node of a replica would refuse. An old history may have one.
+func (h *host) BroadcastPlain(m tob.Broadcast) tob.Status {
+	ended := make(chan tob.Status, 1)
+	end := func(o tob.Outcome) {
+		if o.Status != tob.Pending {
+			ended <- o.Status
+		}
+	}
+	h.node.Post(func() {
+		if m.Sequence == 0 {
+			end(h.part.TOB().Broadcast(m.Payload, end))
+		} else {
+			end(h.part.TOB().BroadcastAs(m, end))
+		}
+	})
+	return <-ended
+}
