@@ -3,8 +3,8 @@
 //
 //	Implements   Value (what the bytes of an item mean), Expiry (deletes items after their TTL)
 //	Uses         Engine: what replicates the items; a Transactor also changes several keys at once
-//	Requests     NewExpiry, Run, Changed, Kept, Remaining, RemainingUnseen, Expired, Lifetimes, Learn;
-//	             Value.Encode, Value.Continuing, Decode
+//	Requests     NewExpiry, Run, Assist, Changed, Kept, Remaining, RemainingUnseen, Due, Expired,
+//	             Lifetimes, Learn; Value.Encode, Value.Continuing, Decode
 //	Indications  none: an expired item is deleted by a change of the engine, like any other
 //
 // Properties:
@@ -18,6 +18,7 @@
 //	KV5 Bounded       Expiry keeps at most two entries for a key, each until the end of its TTL
 //	KV6 Handed over   after Learn, KV4 holds with the time that the other process has told
 //	KV7 Not renewed   a change that keeps the TTL moves its end at no process to a later time
+//	KV8 Keeps up      while deletions are behind, a writer that calls Assist deletes more items than it adds
 //
 // Assumptions: the clocks of all processes run at about the right rate. They need not agree, because no
 // time of day is stored or sent. Linux stops these clocks while a machine sleeps. If all machines sleep,
@@ -34,7 +35,8 @@
 //
 // Until the deletion is decided, all clients see the item. Any other change of the key may find earlier, by
 // Expired, that the TTL has passed at this process. It then treats the item as deleted, and one decision
-// covers the deletion and the change.
+// covers the deletion and the change. A read cannot just hide such an item, because another process might
+// still return it, or renew it. So the read of a key that is Due is a change too, which deletes the item.
 //
 // A copy may accept an item that is never decided, and later another one with the same version. The Mark in
 // the header tells them apart. Without it the second item could expire by the time of the first.

@@ -50,6 +50,13 @@ func (s *shared) Change(
 	return s.Memory.Change(ctx, key, f)
 }
 
+// Begin goes through Change.
+func (s *shared) Begin(
+	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
+) (end func() (kv.Item, any, error)) {
+	return kvtest.Late(ctx, s, key, f)
+}
+
 // set puts a value, at no process in particular.
 func (s *shared) set(t *testing.T, key string, v kv.Value) kv.Item {
 	t.Helper()
@@ -318,5 +325,41 @@ func TestOtherMark(t *testing.T) {
 		assert.True(t, s.exists(t, "a"))
 		assert.True(t, s.exists(t, "b"))
 		assert.Equal(t, 1, x.Len(), "what is there is being watched")
+	})
+}
+
+// distant is a Transactor whose changes take a round trip.
+type distant struct{ kvtest.Transactional }
+
+const roundTrip = 10 * time.Millisecond
+
+func (d distant) BeginAll(ctx context.Context, steps []kv.Step) (end func() ([]kv.Outcome, error)) {
+	<-time.After(roundTrip)
+	return d.Transactional.BeginAll(ctx, steps)
+}
+
+func (d distant) Change(
+	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
+) (kv.Item, any, error) {
+	<-time.After(roundTrip)
+	return d.Transactional.Change(ctx, key, f)
+}
+
+// TestDeletionsShareRoundTrips has as many items end at once as eight pipelines can set in one round trip.
+func TestDeletionsShareRoundTrips(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		engine := distant{kvtest.NewTransactional()}
+		x := kv.NewExpiry(engine, time.Second, logrus.New())
+		s := &shared{Memory: engine.Memory}
+		for i := range 8 * 128 {
+			key := strconv.Itoa(i)
+			x.Changed(key, s.set(t, key, kv.Value{TTL: ttl, Mark: 1}))
+		}
+		go x.Run(t.Context())
+		pass(ttl + roundTrip)
+		keys, _, err := engine.List(t.Context(), 0, 8*128)
+		require.NoError(t, err)
+		assert.Zero(t, len(keys))
+		assert.Zero(t, x.Len())
 	})
 }

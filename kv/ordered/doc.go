@@ -3,7 +3,7 @@
 //
 //	Implements   kv.Transactor, by Open
 //	Uses         machine
-//	Requests     those of kv.Transactor; Node, Status, Monitor, Len, Retries; Close
+//	Requests     those of kv.Transactor; Count, Node, Status, Monitor, Len, Retries; Close
 //	Indications  Done, Err
 //
 // Properties: KE1 to KE11 of package kv/kvtest, and

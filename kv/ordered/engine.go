@@ -140,6 +140,12 @@ func (e *Engine) List(ctx context.Context, cursor uint64, count int) (keys []str
 	return keys, next, err
 }
 
+// Count returns how many keys exist. Unlike Len, it is a linearizable read.
+func (e *Engine) Count(ctx context.Context) (n int64, err error) {
+	err = e.read(ctx, func(s *items.State) { n = s.Len() })
+	return n, err
+}
+
 func (e *Engine) read(ctx context.Context, see func(*items.State)) error {
 	if err := ctx.Err(); err != nil {
 		return err

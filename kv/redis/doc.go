@@ -88,8 +88,8 @@ package redis
 // A cursor is a place in an order of all keys that is the same at all processes and never changes
 // (package kv/registers). So no server keeps state for it. Each SCAN asks a quorum of copies for about
 // COUNT keys. It reads a key only if the copies disagree on whether it exists. The cost grows with COUNT
-// and with such keys, not with the number of keys in the store. KEYS, DBSIZE and FLUSHALL are listings of
-// the same kind.
+// and with such keys, not with the number of keys in the store. KEYS and FLUSHALL are listings of the same
+// kind. So is DBSIZE, unless the engine is a kv.Transactor with a method Count, as that of kv/ordered.
 //
 // # Departures from Redis
 //

@@ -79,7 +79,6 @@ func TestChangeAfterTTL(t *testing.T) {
 		assert.Equal(t, ":2\r\n", s.ask("APPEND n 7"))
 		assert.Equal(t, ":400\r\n", s.ask("PTTL n"))
 		<-time.After(400 * time.Millisecond)
-		assert.Equal(t, "$2\r\n67\r\n", s.ask("GET n"), "until it is decided")
 		assert.Equal(t, ":1\r\n", s.ask("INCR n"))
 		assert.Equal(t, ":-1\r\n", s.ask("PTTL n"))
 

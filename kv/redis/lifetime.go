@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"context"
 	"math"
 	"strings"
 	"time"
@@ -90,6 +91,17 @@ func (l *lifetime) put(c *call, cur current, data []byte) edit {
 	default:
 		return edit{put, kv.Value{TTL: l.ttl, Data: data}}
 	}
+}
+
+// assistExpiry slows a client that begins lifetimes faster than the process ends them (KV8). The commands of
+// the batch have their answers by then, so none fails because of the wait.
+func (c *client) assistExpiry(ctx context.Context) {
+	if c.batch.lifetimes == 0 {
+		return
+	}
+	c.waits()
+	defer c.goesOn()
+	c.server.config.Expiry.Assist(ctx, c.batch.lifetimes)
 }
 
 func (c *call) expire() error    { return c.expireIn(time.Second, false) }

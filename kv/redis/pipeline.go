@@ -19,6 +19,7 @@ type batch struct {
 	copies copies
 
 	cost, weight int // The sums of those of the calls.
+	lifetimes    int // How many the calls have begun.
 
 	// All waits of a command share one deadline (KR3).
 	waited   time.Duration // For memory, since the last batch.
@@ -107,7 +108,7 @@ func (c *client) carryOut() error {
 		clear(b.keys)
 		b.copies.next(b.size)
 		b.calls, b.size, b.cost, b.weight, c.pending, c.matched = b.calls[:0], 0, 0, 0, nil, 0
-		b.waited, b.deadline = 0, time.Time{}
+		b.waited, b.deadline, b.lifetimes = 0, time.Time{}, 0
 		if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
 			c.repay()
 		}
@@ -144,6 +145,7 @@ func (c *client) carryOut() error {
 		}
 		b.calls[i] = nil // Frees the values that the call holds for its answer.
 	}
+	c.assistExpiry(ctx)
 	if b.waited+time.Since(now) > patience { // These answers must not also wait with the next command.
 		return c.flush()
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"math/rand/v2"
+	"slices"
 	"sync/atomic"
 
 	"paxon/kv"
@@ -93,6 +94,19 @@ func (c *call) keyNames() []string {
 	return names
 }
 
+// reading returns the step that reads some keys. It deletes those whose lifetime is over.
+func (s *Server) reading(keys []string) kv.Step {
+	if !slices.ContainsFunc(keys, s.config.Expiry.Due) {
+		return kv.Step{Keys: keys}
+	}
+	return kv.Step{Keys: keys, Change: func(items []kv.Item) ([]kv.Item, any) {
+		for i, item := range items {
+			items[i] = s.unlessExpired(keys[i], item)
+		}
+		return items, nil
+	}}
+}
+
 // reader returns a function that begins the read of the call's i-th key. With a kv.Transactor all these reads
 // are of one moment.
 func (c *call) reader() func(i int) (end func() (current, error)) {
@@ -100,7 +114,7 @@ func (c *call) reader() func(i int) (end func() (current, error)) {
 		return func(i int) func() (current, error) { return c.beginRead(string(c.keys[i])) }
 	}
 	keys := c.keyNames()
-	p, at := c.addStep(kv.Step{Keys: keys})
+	p, at := c.addStep(c.server.reading(keys))
 	return func(i int) func() (current, error) {
 		return func() (current, error) {
 			o := c.awaitStep(p, at)
@@ -115,7 +129,7 @@ func (c *call) reader() func(i int) (end func() (current, error)) {
 
 // readAll reads some keys of a kv.Transactor at one moment, and then calls then with their values.
 func (c *call) readAll(keys []string, then func([]current) error) error {
-	p, at := c.addStep(kv.Step{Keys: keys})
+	p, at := c.addStep(c.server.reading(keys))
 	c.then = func() (err error) {
 		o := c.awaitStep(p, at)
 		if o.Err != nil {
@@ -182,7 +196,7 @@ func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (e
 		t := o.Result.(toldAll)
 		for i, item := range o.Items {
 			made := i < len(t.edits) && t.edits[i].kind != keep
-			s.watchChange(keys[i], item, made, made && t.edits[i].continues())
+			c.watchChange(keys[i], item, made, made && t.edits[i].continues())
 		}
 		err, _ := t.result.(error)
 		return t.result, err
