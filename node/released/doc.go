@@ -58,11 +58,16 @@
 //	rows    as broadcast, with so many instances that history/ has a file of rows
 //	saved   gap after paxon-reindex, and without history/: saved.rows has the only copy of those rows
 //
+// Commit 6e84e804 has written these. They have no new format, but all files that its processes keep:
+//
+//	broadcast2             as broadcast
+//	registers2, ordered2   p1 to p3 of that engine, with the keys of store
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
-// be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tags
-// upgrade and hunt, tests build earlier commits and upgrade running clusters: see docs/testing.md.
+// be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag
+// upgrade, tests build the last release and upgrade running clusters: see docs/testing.md.
 //
 // The script write makes an archive, except the Byzantine ones: node/released/write PAXON NAME. The archive
 // of a released build never changes.

@@ -104,11 +104,12 @@ func TestBroadcast(t *testing.T) {
 		messages int
 		config   node.Config
 	}{
-		"broadcast": {800, node.Config{Variant: "fall+spring", Options: small()}},
-		"rows":      {800, node.Config{Variant: "fall+spring", Options: small()}},
-		"shared":    {80, node.Config{Variant: "summer"}},
-		"amended":   {11, node.Config{}},
-		"restored":  {80, node.Config{Cluster: restoredName}},
+		"broadcast":  {800, node.Config{Variant: "fall+spring", Options: small()}},
+		"broadcast2": {800, node.Config{Variant: "fall+spring", Options: small()}},
+		"rows":       {800, node.Config{Variant: "fall+spring", Options: small()}},
+		"shared":     {80, node.Config{Variant: "summer"}},
+		"amended":    {11, node.Config{}},
+		"restored":   {80, node.Config{Cluster: restoredName}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			config := written.config

@@ -88,8 +88,12 @@ func requireCollections(t *testing.T, c *redis.Client, user map[string]string) {
 
 // Every key that a released build has stored is there, and can be changed.
 func TestStore(t *testing.T) {
-	dir := released.Unpack(t, "store")
-	requireStrings(t, dir, founders(t, dir, "")...)
+	for name, engine := range map[string]string{"store": "", "registers2": "", "ordered2": "ordered"} {
+		t.Run(name, func(t *testing.T) {
+			dir := released.Unpack(t, name)
+			requireStrings(t, dir, founders(t, dir, engine)...)
+		})
+	}
 }
 
 // The same holds for each engine and each type of value, after edits, and for the backups.
