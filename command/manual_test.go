@@ -51,7 +51,13 @@ func parseOnly(line manual.CommandLine) error {
 
 func TestManualHasOnlyCommandLinesThatParse(t *testing.T) {
 	t.Parallel()
-	lines, err := manual.CommandLines(os.DirFS(".."))
+	checkCommandLines(t, "..")
+}
+
+// checkCommandLines parses each command line in the pages of a tree.
+func checkCommandLines(t *testing.T, tree string) {
+	t.Helper()
+	lines, err := manual.CommandLines(os.DirFS(tree))
 	require.NoError(t, err)
 	require.Greater(t, len(lines), 100)
 	for _, line := range lines {

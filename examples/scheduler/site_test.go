@@ -1,4 +1,4 @@
-//go:build long || upgrade || hunt
+//go:build long || upgrade
 
 package main
 

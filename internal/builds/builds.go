@@ -1,7 +1,6 @@
 package builds
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,34 +11,29 @@ import (
 	"paxon/internal/child"
 )
 
+// LastRelease is the commit whose programs must keep working, and whose clusters must upgrade.
+const LastRelease = "6e84e804"
+
 // Today returns the program of a package in the working tree, such as "./cmd/paxon".
 func Today(t *testing.T, pkg string) (program string) {
 	t.Helper()
 	return build(t, root(t), pkg)
 }
 
-// Of returns the program of a package at a commit.
-func Of(t *testing.T, commit, pkg string) (program string) {
+// Released returns the program of a package in the last release.
+func Released(t *testing.T, pkg string) (program string) {
 	t.Helper()
-	return build(t, checkOut(t, commit), pkg, unoptimized)
-}
-
-// Against returns the program of a package in the working tree, built with the library of a commit.
-func Against(t *testing.T, commit, pkg string) (program string) {
-	t.Helper()
-	dir := checkOut(t, commit)
-	require.NoError(t, os.RemoveAll(filepath.Join(dir, pkg)))
-	require.NoError(t, os.CopyFS(filepath.Join(dir, pkg), os.DirFS(filepath.Join(root(t), pkg))))
-	return build(t, dir, pkg, unoptimized)
+	return build(t, ReleasedTree(t), pkg, unoptimized)
 }
 
 // unoptimized compiles faster.
 const unoptimized = "-gcflags=paxon/...=-N -l -dwarf=false"
 
-func checkOut(t *testing.T, commit string) string {
+// ReleasedTree returns a new folder with the files of the last release.
+func ReleasedTree(t *testing.T) (dir string) {
 	t.Helper()
 	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
-	run(t, root(t), "git", "archive", "--output", archive, commit)
+	run(t, root(t), "git", "archive", "--output", archive, LastRelease)
 	run(t, dir, "tar", "-xf", archive)
 	return dir
 }

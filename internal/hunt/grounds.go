@@ -30,23 +30,18 @@ const browserFolder = "teach/browser"
 // sweepTags build a long test with all its cases.
 const sweepTags = "long," + laws.HuntTag
 
-// upgradeTest is the name of the tests that upgrade from the releases that .ci/run leaves out.
-const upgradeTest = "TestUpgradeFromTheOthers"
-
 // grounds lists all grounds. The jobs of each depend only on the seed and on the clone.
 func grounds(clone string, seed uint64) ([]*ground, error) {
 	tests, err := laws.Tests(os.DirFS(clone))
 	if err != nil {
 		return nil, err
 	}
-	var fuzzed, upgraded []string         // Folders of packages.
+	var fuzzed []string                   // Folders of packages.
 	var searched, swept, browsed []string // Tests, each as FOLDER/NAME.
 	for _, t := range tests {
 		switch {
 		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
 			fuzzed = append(fuzzed, t.Dir)
-		case t.Tag == laws.HuntTag && t.Name == upgradeTest:
-			upgraded = append(upgraded, t.Dir)
 		case t.Sweeps && t.Dir == browserFolder:
 			browsed = append(browsed, path.Join(t.Dir, t.Name))
 		case t.Sweeps:
@@ -88,7 +83,6 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("browser", 2, long, of("tests", browsed), draw().tests(clone, sweepTags, browsed)),
 		g("coverage", 2, short, "settings", draw().coverage(listed)),
 		g("default", 2, short, "runs", draw().defaultVariant()),
-		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("races", 1, long, "run", once(races(scripts))),
 		g("next", 1, 2*long, "run", once(nextGo(scripts))),
 		g("repeats", 2, 2*long, of("packages", quick), draw().repeats(scripts, quick)),
@@ -293,12 +287,6 @@ func (d *drawer) tests(clone, tags string, tests []string) func() (job, bool) {
 		args := commandf("-tags %s -count=1 -timeout 0 -run ^%s$", tags, name)
 		return append([]string{"go", "test", "-C", filepath.Join(clone, folder)}, args...)
 	})
-}
-
-// upgrades has all its packages in one job, so that even the shortest hunt runs them.
-func upgrades(scripts string, packages []string) func() (job, bool) {
-	args := append([]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag}, packages...)
-	return func() (job, bool) { return job{args: args, units: len(packages)}, len(packages) > 0 }
 }
 
 // races runs the sweeps and the etcd example under the race detector. The script .ci/run has them without it.

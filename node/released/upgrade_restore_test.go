@@ -27,7 +27,7 @@ import (
 func TestAMachineIsRestored(t *testing.T) {
 	const pkg = "./node/released/testdata/words"
 	paxon, today := builds.Today(t, "./cmd/paxon"), builds.Today(t, pkg)
-	earlier := builds.Against(t, "f1a11961", pkg) // The last release that prints no name.
+	earlier := builds.Released(t, pkg)
 
 	t.Run("under the printed name", func(t *testing.T) {
 		s := newWordSite(t, paxon, today)
@@ -39,13 +39,13 @@ func TestAMachineIsRestored(t *testing.T) {
 		s.replaceThird(false)
 	})
 	for name, newcomerBegins := range map[string]bool{"free": true, "demo-restored-0123456789ab": false} {
-		t.Run("by the earlier release as "+name, func(t *testing.T) {
+		t.Run("by the last release as "+name, func(t *testing.T) {
 			s := newWordSite(t, paxon, earlier)
 			s.loseMajority()
 			s.restore(name)
 			s.roll(today, 1, 2, 3)
 			s.replaceThird(newcomerBegins)
-			s.goBack(earlier, 4)
+			s.roll(earlier, 4)
 		})
 	}
 }
@@ -114,16 +114,6 @@ func (s *wordSite) roll(program string, ps ...int) {
 		s.start(p)
 		s.serves(p)
 	}
-}
-
-// goBack takes the steps of "Go back" in docs/upgrade.md.
-func (s *wordSite) goBack(program string, p int) {
-	s.program = program
-	require.NoError(s.t, s.children[p].End())
-	s.run(s.paxon, "check", "--dir", s.data(p))
-	require.NoError(s.t, os.RemoveAll(filepath.Join(s.data(p), "history")))
-	s.start(p)
-	s.serves(p)
 }
 
 func (s *wordSite) data(p int) string { return filepath.Join(s.dir, fmt.Sprint("data", p)) }

@@ -1,4 +1,4 @@
-//go:build upgrade || hunt
+//go:build upgrade
 
 package released_test
 

@@ -1,0 +1,13 @@
+//go:build upgrade
+
+package command
+
+import (
+	"testing"
+
+	"paxon/internal/builds"
+)
+
+func TestTheCommandLinesOfTheLastReleaseParse(t *testing.T) {
+	checkCommandLines(t, builds.ReleasedTree(t))
+}

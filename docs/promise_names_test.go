@@ -1,0 +1,132 @@
+//go:build upgrade
+
+package docs
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/builds"
+)
+
+// declared has the names of public packages as a page writes them: package.Name and Type.Member.
+type declared map[string]bool
+
+func declaredIn(t *testing.T, tree string) declared {
+	t.Helper()
+	all := declared{}
+	err := fs.WalkDir(os.DirFS(tree), ".", func(name string, entry fs.DirEntry, err error) error {
+		if slices.Contains([]string{".git", "internal", "testdata", "node_modules"}, path.Base(name)) &&
+			entry.IsDir() {
+			return fs.SkipDir
+		}
+		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			return err
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(tree, name), nil, 0)
+		if err == nil && file.Name.Name != "main" {
+			all.addFile(file)
+		}
+		return err
+	})
+	require.NoError(t, err)
+	return all
+}
+
+func (d declared) add(owner *ast.Ident, names ...*ast.Ident) {
+	for _, name := range names {
+		d[owner.Name+"."+name.Name] = true
+	}
+}
+
+func (d declared) addFile(file *ast.File) {
+	ast.Inspect(file, func(n ast.Node) bool {
+		switch n := n.(type) {
+		case *ast.File, *ast.GenDecl:
+			return true
+		case *ast.ValueSpec:
+			d.add(file.Name, n.Names...)
+		case *ast.TypeSpec:
+			d.add(file.Name, n.Name)
+			for _, member := range membersOf(n.Type) {
+				d.add(n.Name, member.Names...)
+			}
+		case *ast.FuncDecl:
+			owner := file.Name
+			if n.Recv != nil {
+				owner = typeName(n.Recv.List[0].Type)
+			}
+			d.add(owner, n.Name)
+		}
+		return false
+	})
+}
+
+func membersOf(t ast.Expr) []*ast.Field {
+	switch t := t.(type) {
+	case *ast.StructType:
+		return t.Fields.List
+	case *ast.InterfaceType:
+		return t.Methods.List
+	}
+	return nil
+}
+
+// typeName returns the T of a receiver such as *T[M].
+func typeName(receiver ast.Expr) *ast.Ident {
+	for n := range ast.Preorder(receiver) {
+		if name, ok := n.(*ast.Ident); ok {
+			return name
+		}
+	}
+	return nil
+}
+
+// shownIn returns each pair such as node.Open or Config.Peers in the pages for users.
+func shownIn(t *testing.T, tree string) []string {
+	t.Helper()
+	forContributors := []string{"design.md", "formats.md", "performance-notes.md", "release.md", "testing.md"}
+	pages, err := filepath.Glob(filepath.Join(tree, "docs", "*.md"))
+	require.NoError(t, err)
+	shown := map[string]bool{}
+	for _, page := range append(pages, filepath.Join(tree, "README.md")) {
+		if slices.Contains(forContributors, filepath.Base(page)) {
+			continue
+		}
+		for _, dotted := range regexp.MustCompile(`\w+(\.[A-Z]\w*)+`).FindAllString(fileText(t, page), -1) {
+			names := strings.Split(dotted, ".")
+			for i := range names[1:] {
+				shown[names[i]+"."+names[i+1]] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(shown))
+}
+
+// The manual shows most names in its text, and not in a whole file that could be compiled.
+func TestTheNamesInTheManualOfTheLastReleaseExist(t *testing.T) {
+	tree := builds.ReleasedTree(t)
+	then, now := declaredIn(t, tree), declaredIn(t, "..")
+	promised := slices.DeleteFunc(shownIn(t, tree), func(name string) bool { return !then[name] })
+	require.Subset(t, promised, []string{"node.Open", "tob.Position", "Config.RetainBytes", "Replica.Backup"})
+
+	steps := fileText(t, "../CHANGELOG.md")
+	for _, name := range promised {
+		if !now[name] && !strings.Contains(steps, "`"+name+"` is gone") {
+			t.Errorf("the last release shows %s: keep it, or write \"`%[1]s` is gone\" and the step that "+
+				"replaces it into CHANGELOG.md", name)
+		}
+	}
+}
