@@ -28,7 +28,7 @@ type Applicant struct {
 	Name    string `json:"name,omitempty"`
 	Meta    []byte `json:"meta,omitempty"`
 	Role    string `json:"role,omitempty"`
-	// Chain has the certificates of its links, in DER. Earlier builds tell none.
+	// Chain has the certificates of its links, in DER.
 	Chain [][]byte `json:"chain,omitempty"`
 }
 
@@ -46,7 +46,7 @@ type Ticket struct {
 	// builds tell neither.
 	Chain [][]byte `json:"chain,omitempty"`
 	Disks string   `json:"disks,omitempty"`
-	// Ran are the processes that the member knows to have run, or to be retired. Earlier builds tell none.
+	// Ran are the processes that the member knows to have run, or to be retired.
 	Ran []process.ID `json:"ran,omitempty"`
 	// Process is the number of the applicant, and Peers are the others. Both need a claim.
 	Process process.ID            `json:"process,omitempty"`

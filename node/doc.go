@@ -176,6 +176,4 @@ package node
 //
 // # Rolling upgrades
 //
-// Processes of every release and of this build work together. Those of the first release send no
-// Introduction (package link), so only the names of their directories are compared. All checks are in force
-// once the last process is upgraded. docs/upgrade.md has the steps, also for crash-stop and Winter.
+// Processes of the last release and of this build work together. docs/upgrade.md has the steps.

@@ -39,30 +39,24 @@ func movedOn(t *testing.T, config nodetest.Config) (c *nodetest.Cluster, heir pr
 }
 
 func TestAFounderAsksBeforeItsFirstStart(t *testing.T) {
-	for _, earlierBuild := range []bool{false, true} {
-		synctest.Test(t, func(t *testing.T) {
-			var member *node.Node
-			ask := func(ctx context.Context, a node.Applicant) (node.Ticket, error) {
-				if member == nil {
-					return node.Ticket{}, errors.New("nobody is there")
-				}
-				ticket, err := member.Admit(ctx, a)
-				if earlierBuild {
-					ticket.Ran = nil
-				}
-				return ticket, err
+	synctest.Test(t, func(t *testing.T) {
+		var member *node.Node
+		ask := func(ctx context.Context, a node.Applicant) (node.Ticket, error) {
+			if member == nil {
+				return node.Ticket{}, errors.New("nobody is there")
 			}
-			c, heir := movedOn(t, nodetest.Config{
-				Processes: 1, Configure: func(_ process.ID, c *node.Config) { c.Joining.Ask = ask },
-			})
-			member = c.Node(heir)
-			var wrong *node.ConfigError
-			require.ErrorAs(t, c.TryStart(1), &wrong)
-			require.Contains(t, wrong.Came, "p1 has run before")
-			_, err := c.Files(1).Stat("p1")
-			require.Error(t, err, "the start has made no file")
+			return member.Admit(ctx, a)
+		}
+		c, heir := movedOn(t, nodetest.Config{
+			Processes: 1, Configure: func(_ process.ID, c *node.Config) { c.Joining.Ask = ask },
 		})
-	}
+		member = c.Node(heir)
+		var wrong *node.ConfigError
+		require.ErrorAs(t, c.TryStart(1), &wrong)
+		require.Contains(t, wrong.Came, "p1 has run before")
+		_, err := c.Files(1).Stat("p1")
+		require.Error(t, err, "the start has made no file")
+	})
 }
 
 func TestALateFounderStartsAlthoughItsClusterAnswers(t *testing.T) {

@@ -45,7 +45,7 @@ func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {
 
 func TestOnlyPossibleDirectoriesOfAGreetingCount(t *testing.T) {
 	told := map[process.ID]string{0: "a", 1: "b", 2: "", 3: strings.Repeat("c", maxDirectory), MaxID + 1: "d"}
-	i := link.Introduction{Directories: &told}
+	i := link.Introduction{Directories: told}
 	require.Equal(t, map[process.ID]string{1: "b"}, toldDirectories(i))
 	for p := range process.ID(MaxProcesses + 1) {
 		told[p+1] = "e"

@@ -48,6 +48,8 @@ func (r *running) startLinks(c link.Config) (err error) {
 				"Close: start the process again", err))
 		})
 	}
+	required := requiredOfPeers(c.Features)
+	c.Require = func() []string { return required }
 	r.links, err = link.Listen(c)
 	return err
 }

@@ -172,7 +172,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
 		Listen: r.config.Listen, Peers: r.config.Peers, Arriving: r.loop.arriving,
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
-		Features: []string{featureStreams, featureProbes, featureHeartbeats}, StreamFeature: featureStreams,
+		Features: []string{featureStreams, featureProbes, featureHeartbeats},
 	}
 	r.greet(&config, variant)
 	defer close(r.built)
@@ -207,7 +207,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: registersNet{r.loop.network, r.loop}, Incarnation: r.storage.Incarnation(),
-		Clock: newStopwatch(r.loop.rang, nil), Rand: newRand(), Ordered: r.answersProbes,
+		Clock: newStopwatch(r.loop.rang, nil), Rand: newRand(), Ordered: inOrder,
 	}
 	s := r.loop.store
 	if s != nil {

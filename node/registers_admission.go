@@ -65,7 +65,7 @@ func (r *Registers) introduce(to process.ID, i link.Introduction) link.Introduct
 	}
 	named := ascending(slices.Concat(latest.Members(), latest.Target))
 	voters := latest.Acceptors()
-	i.Directories = new(r.passedOn(to, named, voters))
+	i.Directories = r.passedOn(to, named, voters)
 	i.Invites = slices.Contains(named, to) && !slices.Contains(voters, to)
 	return i
 }
@@ -107,13 +107,13 @@ func (r *Registers) passedOn(to process.ID, named, voters []process.ID) map[proc
 
 // toldDirectories returns those of a greeting that can be real.
 func toldDirectories(i link.Introduction) map[process.ID]string {
-	if i.Directories == nil || len(*i.Directories) > MaxProcesses {
+	if len(i.Directories) > MaxProcesses {
 		return nil
 	}
-	maps.DeleteFunc(*i.Directories, func(p process.ID, name string) bool {
+	maps.DeleteFunc(i.Directories, func(p process.ID, name string) bool {
 		return p == 0 || p > MaxID || name == "" || len(name) >= maxDirectory
 	})
-	return *i.Directories
+	return i.Directories
 }
 
 // learnDirectories stores the directories that a peer passes on, as if this process had met them. A directory

@@ -69,9 +69,6 @@ func (n *Node) configured() {
 	}
 	defer r.changed.Fire()
 	n.shunImpostors(&c)
-	if c.Labelled() && !before.Labelled() {
-		n.inbox.post(n.links.Recheck) // Not at once: greetings wait until the stored configurations are read.
-	}
 	for _, p := range c.Processes() {
 		// While this process catches up, the configuration may have an address that is long out of date.
 		if r.book[p] == "" || c.Epoch >= r.told.Load() {

@@ -15,10 +15,7 @@ import (
 // stops. The error is a *link.RefusedError if the peer refuses the stream.
 func (n *Node) Dial(ctx context.Context, to process.ID) (net.Conn, error) { return n.dial(ctx, to) }
 
-// featureStreams is the feature of builds whose Registers can serve streams.
-const featureStreams = "streams"
-
-// Dial is Node.Dial. It does not call a peer whose build has no streams.
+// Dial is Node.Dial.
 func (r *Registers) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
 	return r.dial(ctx, to)
 }

@@ -43,15 +43,6 @@ func (a *admission) newest() *tob.Configuration {
 func (a *admission) links(c *link.Config) {
 	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
 	c.Features, c.Admit = append(c.Features, featureMembers, featureLabels), a.admitStranger
-	c.Require = func() []string {
-		switch latest := a.newest(); {
-		case latest.Epoch == 0:
-			return nil
-		case latest.Labelled():
-			return []string{featureMembers, featureLabels}
-		}
-		return []string{featureMembers}
-	}
 	a.heedRefusals(c)
 	a.checkAfterMeeting(c)
 	c.Introduce = func(to process.ID) link.Introduction {

@@ -94,7 +94,7 @@ func (a *attached) store(name string, content []byte) error {
 // replace is store without the fsync of the directory. A crash before that may bring back the old file.
 func (a *attached) replace(name string, content []byte) (err error) {
 	defer func() { a.step(err == nil) }()
-	return durable.SwapInWith(a.root, path.Join(dirOf(a.self), name), a.flag, content)
+	return durable.SwapIn(a.root, path.Join(dirOf(a.self), name), a.flag, content)
 }
 
 func (a *attached) syncDir(dir string) (err error) {

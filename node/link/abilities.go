@@ -10,7 +10,7 @@ import (
 	"paxon/wire"
 )
 
-// abilities are what a build knows. Builds from before these fields leave them empty.
+// abilities are what a build knows.
 type abilities struct {
 	Version  string   `json:"version,omitempty"`
 	Features []string `json:"features,omitempty"`

@@ -65,8 +65,8 @@ func TestLK6TwoBuilds(t *testing.T) {
 	}
 }
 
-// The peer greets as released builds do, without a card. It knows no added type.
-func TestLK6ReleasedBuildsKnowNothingAdded(t *testing.T) {
+// The card of the peer names no added type.
+func TestLK6AnAddedTypeIsNotSentToAPeerWithoutIt(t *testing.T) {
 	p2 := start(t, newRelays(t, 2), 2, laterBuild(t))
 	conn := greetAs(t, 1, p2, 1)
 	p2.awaitConnected(t, 1)

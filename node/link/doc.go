@@ -117,9 +117,6 @@ package link
 // A process that is refused for its directory learns that by Config.Disowned, and a removed one by
 // Config.Removed.
 //
-// Builds without introductions leave them out: the answer says whether the listener expects one. They know no
-// added type and no feature.
-//
 // # The bytes
 //
 //	greeting   "PAXON", version (1 byte), length of the body (2 bytes), body

@@ -42,7 +42,7 @@ type answer struct {
 	// Refusal is why the acceptor refuses the dialer, empty if it does not.
 	Refusal string
 	// Unknown has two meanings. With a Refusal it says that the reason is the dialer's directory. Without one
-	// it says that the acceptor expects an Introduction; builds without introductions ignore that.
+	// it is always set, because the last release introduces itself only then.
 	Unknown   bool
 	Directory string
 }
@@ -75,7 +75,7 @@ type RefusedError struct {
 	Unknown bool
 	// Removed says that the peer's reason is ErrRemoved.
 	Removed bool
-	// Quorate says that the peer's Config.Quorate holds. Earlier builds never tell that.
+	// Quorate says that the peer's Config.Quorate holds.
 	Quorate bool
 	// Foreign says that this process has first seen the peer with another directory.
 	Foreign bool

@@ -101,7 +101,7 @@ func TestLongRefusal(t *testing.T) {
 func TestTheDirectoriesOfAnIntroduction(t *testing.T) {
 	c, err := decodeCard([]byte(`{"directories":{"2":"a","4":""},"invites":true}`))
 	require.NoError(t, err)
-	require.Equal(t, &map[process.ID]string{2: "a", 4: ""}, c.Directories)
+	require.Equal(t, map[process.ID]string{2: "a", 4: ""}, c.Directories)
 	require.True(t, c.Invites)
 }
 

@@ -50,7 +50,7 @@ func TestAdmit(t *testing.T) {
 			require.ErrorContains(t, err, "is not among the peers")
 			refused.Close()
 		}
-		awaitEnd(t, greetAs(t, added, old, 1)) // A build without introductions.
+		awaitEnd(t, introduceAs(t, added, old, 1)) // A process without Config.Introduce.
 		require.Empty(t, old.Stats().Peers)
 
 		newer := start(t, r, added, member(r, 2, nil))
@@ -103,7 +103,6 @@ func TestRequiredFeatures(t *testing.T) {
 	p1.awaitLog(t, "not connected", reason)
 	p2.awaitLog(t, "not connected", reason)
 	p2.Close()
-	awaitEnd(t, greetAs(t, 2, p1, 1)) // A build without introductions.
 	require.Equal(t, [2]bool{false, false}, knows(p1, 2, "members"))
 	start(t, r, 2, member(r, 1, nil))
 	p1.awaitConnected(t, 2)

@@ -319,17 +319,12 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 		})
 	}
 	if err := p.links.recognize(p.id, a.Directory); err != nil {
-		if a.Unknown && accuses(err) { // It expects a card.
+		if accuses(err) { // It expects a card.
 			refuse(conn, p.links.attest(err))
 		}
 		return who, err
 	}
-	var came card
-	if a.Unknown { // Builds without introductions leave it false.
-		came, err = p.introduce(conn)
-	} else {
-		err = p.links.compare(p.id, abilities{})
-	}
+	came, err := p.introduce(conn)
 	return acquaintance{Start{a.Incarnation, came.Lot}, came.abilities, a.Directory}, err
 }
 

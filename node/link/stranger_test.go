@@ -126,8 +126,18 @@ func dial(t *testing.T, h *host) net.Conn {
 // greetAs connects to h as another process would.
 func greetAs(t *testing.T, from process.ID, h *host, incarnation process.Incarnation) net.Conn {
 	t.Helper()
-	conn := helloAs(t, from, h, incarnation)
+	conn := introduceAs(t, from, h, incarnation)
 	require.NoError(t, writeGreeting(conn, h.greetings, agreement{}))
+	return conn
+}
+
+// introduceAs connects to h as another process would, as far as h's card. The process has no features.
+func introduceAs(t *testing.T, from process.ID, h *host, incarnation process.Incarnation) net.Conn {
+	t.Helper()
+	conn := helloAs(t, from, h, incarnation)
+	require.NoError(t, card{Bare: true}.write(conn))
+	_, _, err := readVersion(conn, introductionVersion)
+	require.NoError(t, err)
 	return conn
 }
 
@@ -236,6 +246,15 @@ func TestNothingIsSentBeforeBothAgree(t *testing.T) {
 	require.Zero(t, p2.Stats().Peers[1].Connects)
 }
 
+func TestADialerMustIntroduceItself(t *testing.T) {
+	p2 := start(t, newRelays(t, 2), 2, nil)
+	conn := helloAs(t, 1, p2, 1)
+	require.NoError(t, writeGreeting(conn, p2.greetings, agreement{}))
+	awaitEnd(t, conn)
+	p2.awaitLog(t, "expected an introduction")
+	require.Zero(t, p2.Stats().Peers[1].Connects)
+}
+
 func TestNewestConnectionWins(t *testing.T) {
 	p2 := start(t, newRelays(t, 2), 2, nil)
 	older := greetAs(t, 1, p2, 1)
@@ -249,7 +268,7 @@ func TestNewestConnectionWins(t *testing.T) {
 // An agreement that arrives after the process has greeted in a newer incarnation does not count.
 func TestALateAgreementIsNoNewerConnection(t *testing.T) {
 	p2 := start(t, newRelays(t, 2), 2, nil)
-	older := helloAs(t, 1, p2, 1)
+	older := introduceAs(t, 1, p2, 1)
 	newer := greetAs(t, 1, p2, 2)
 	p2.awaitConnected(t, 1)
 	require.NoError(t, writeGreeting(older, p2.greetings, agreement{}))
@@ -305,6 +324,7 @@ func TestNewIncarnationDropsOldConnection(t *testing.T) {
 		_, err = readGreeting[hello](conn, p1.greetings)
 		require.NoError(t, err)
 		require.NoError(t, writeGreeting(conn, p1.greetings, answer{Incarnation: incarnation}))
+		require.NoError(t, card{Bare: true}.write(conn))
 		p1.awaitConnected(t, 2)
 		greetAs(t, 2, p1, incarnation+1)
 	}

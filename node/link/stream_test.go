@@ -105,16 +105,3 @@ func TestCloseEndsStreamsAndWaitsForHandlers(t *testing.T) {
 	_, err = p1.Dial(t.Context(), 1)
 	require.ErrorContains(t, err, "expected a peer")
 }
-
-// p2 is of a build without streams, and p3 is down.
-func TestNoStreamWithoutTheFeature(t *testing.T) {
-	r := newRelays(t, 3)
-	p2 := start(t, r, 2, nil)
-	p1 := start(t, r, 1, func(c *Config) { c.StreamFeature = "streams" })
-	p1.awaitConnected(t, 2)
-	_, err := p1.Dial(t.Context(), 2)
-	require.ErrorContains(t, err, `lacks the feature "streams"`)
-	require.Zero(t, p2.Stats().Refused)
-	_, err = p1.Dial(t.Context(), 3)
-	require.ErrorContains(t, err, "no stream to p3")
-}
