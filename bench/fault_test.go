@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/plot"
 )
 
 // TestWindows counts a gap in the window in which it ends.
@@ -92,7 +94,7 @@ func TestFaultTable(t *testing.T) {
 
 func TestFaultPicture(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, faultReport().Plots(dir))
+	require.NoError(t, faultReport().Draw(dir, plot.Style{}))
 	values, err := os.ReadFile(filepath.Join(dir, "faults.csv"))
 	require.NoError(t, err)
 	require.Contains(t, string(values), "limp,other,-1,0,1\nlimp,other,0,1,0.5\n")

@@ -9,9 +9,6 @@ import (
 	"paxon/bench/plot"
 )
 
-// Plots is Draw with the default style.
-func (r Report) Plots(dir string) error { return r.Draw(dir, plot.Style{}) }
-
 // Draw draws the report into an existing directory, with the files of plot.Style.Save for each picture. For
 // each number that differs between the points, it draws the messages a second and the latencies by that
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.

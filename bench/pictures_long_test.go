@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/bench/plot"
 	"paxon/seasons/catalog"
 )
 
@@ -67,7 +68,7 @@ func TestPlots(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			require.NoError(t, pictured(c.dimensions.Settings()).Plots(dir))
+			require.NoError(t, pictured(c.dimensions.Settings()).Draw(dir, plot.Style{}))
 			var names []string
 			for _, suffix := range []string{".svg", ".png", ".pdf", ".csv", ".txt"} {
 				files, err := filepath.Glob(filepath.Join(dir, "*"+suffix))
@@ -82,5 +83,5 @@ func TestPlots(t *testing.T) {
 		})
 	}
 	settings := Dimensions{Processes: []int{3, 5}, Sizes: []int{16}, Outstandings: []int{1}}.Settings()
-	require.ErrorIs(t, pictured(settings).Plots(filepath.Join(t.TempDir(), "missing")), os.ErrNotExist)
+	require.ErrorIs(t, pictured(settings).Draw(filepath.Join(t.TempDir(), "missing"), plot.Style{}), os.ErrNotExist)
 }

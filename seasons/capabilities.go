@@ -8,7 +8,7 @@ import (
 
 // Lacks names the optional capabilities that the parts of this process do not have, each with its price.
 // It also names each season whose part was not built. Hosts tell their user. It is empty for built-in parts.
-func (p *Process) Lacks() []string { return *p.lacks }
+func (p *Process) Lacks() []string { return p.lacks }
 
 func (v Variant) lacks(p *Process) (all []string) {
 	for _, w := range *p.unbuilt {

@@ -50,7 +50,7 @@ func (l *listing) enforce(h seasons.Host) seasons.Host {
 	if l.messages != nil {
 		h.Net = listedNet{h.Net, l.messages}
 	}
-	h.Store = listedStore{h.Store, l}
+	h.Store = listedStore{h.Store, l.records}
 	return h
 }
 
@@ -66,10 +66,10 @@ func (n listedNet) Send(to process.ID, p retransmit.Packet) {
 
 type listedStore struct {
 	process.Store
-	listing *listing // A pointer keeps the store comparable.
+	records types
 }
 
 func (s listedStore) Put(space process.Space, key uint64, r process.Record, done func()) {
-	s.listing.records.demand(r, "Records")
+	s.records.demand(r, "Records")
 	s.Store.Put(space, key, r, done)
 }

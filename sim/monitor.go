@@ -43,19 +43,19 @@ type Monitor struct {
 	world     *World
 	seen      *Properties
 	violation *Violation
-	plan      *plan               // Of the variant that Build was given, nil before.
-	options   seasons.Options     // Likewise.
-	config    *Config             // Of the run, nil outside of Run.
-	last      *Violation          // The one that has ended the run.
-	most      uint64              // Events of the run, once there is a violation that does not end it.
-	verdict   *verdict            // Of a Session: it hears of each observation before that is checked.
-	edits     *editing            // Nil in a run without edits.
-	views     *viewMonitor        // Nil in a variant without Liars.
-	calm      calm                // Of a run with failover.
-	load      *load               // Nil unless the run is steady.
-	health    *health             // Nil unless it has UnevenLinks.
-	built     *[]*seasons.Process // The incarnations, but none after one that lacks nothing.
-	lacks     string              // Of seasons.Process.Lacks. Each may be the cause of a violation.
+	plan      *plan              // Of the variant that Build was given, nil before.
+	options   seasons.Options    // Likewise.
+	config    *Config            // Of the run, nil outside of Run.
+	last      *Violation         // The one that has ended the run.
+	most      uint64             // Events of the run, once there is a violation that does not end it.
+	verdict   *verdict           // Of a Session: it hears of each observation before that is checked.
+	edits     *editing           // Nil in a run without edits.
+	views     *viewMonitor       // Nil in a variant without Liars.
+	calm      calm               // Of a run with failover.
+	load      *load              // Nil unless the run is steady.
+	health    *health            // Nil unless it has UnevenLinks.
+	built     []*seasons.Process // The incarnations, but none after one that lacks nothing.
+	lacks     string             // Of seasons.Process.Lacks. Each may be the cause of a violation.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -191,7 +191,7 @@ func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Acto
 
 func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 	v := *of.parts
-	m.plan, m.options, m.built = of, o, new([]*seasons.Process) // A pointer keeps Monitor comparable.
+	m.plan, m.options = of, o
 	m.assume(of)
 	watched := m.watchHeartbeats(watchVariant(v, m.observe))
 	if m.edits != nil {
@@ -213,8 +213,8 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 		if h.lying == nil {
 			p := watched.Build(offer, o)
 			h.output.of = p
-			if *m.built == nil || m.lacks != "" {
-				*m.built = append(*m.built, p)
+			if m.built == nil || m.lacks != "" {
+				m.built = append(m.built, p)
 			}
 			m.lacks = strings.Join(p.Lacks(), "; ")
 			return p

@@ -16,7 +16,7 @@ import (
 
 // Trace writes the events of a run as NDJSON, one event a line. A nil *Trace writes nothing.
 type Trace struct {
-	out  *func(e TraceEvent) // A pointer keeps Trace comparable.
+	out  func(e TraceEvent)
 	err  error
 	held *[]TraceEvent // Those that wait for an earlier one; nil if none do.
 
@@ -28,16 +28,16 @@ func NewTrace(out io.Writer) *Trace {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
 	t := &Trace{}
-	t.out = new(func(e TraceEvent) {
+	t.out = func(e TraceEvent) {
 		if err := encoder.Encode(e); err != nil && t.err == nil {
 			t.err = fmt.Errorf("write the trace: %w", err)
 		}
-	})
+	}
 	return t
 }
 
 // TraceTo makes a trace that hands its events to a function.
-func TraceTo(take func(e TraceEvent)) *Trace { return &Trace{out: &take} }
+func TraceTo(take func(e TraceEvent)) *Trace { return &Trace{out: take} }
 
 // Err is the first error of writing, nil if all is well.
 func (t *Trace) Err() error { return t.err }
@@ -92,7 +92,7 @@ func (t *Trace) write(at time.Duration, e TraceEvent) {
 	t.encode(e)
 }
 
-func (t *Trace) encode(e TraceEvent) { (*t.out)(e) }
+func (t *Trace) encode(e TraceEvent) { t.out(e) }
 
 func (t *Trace) start(at time.Duration, p process.ID, i process.Incarnation, roles *seasons.Roles) {
 	if t != nil {

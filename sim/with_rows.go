@@ -58,7 +58,7 @@ func (r hostRows) Store(counter int, v uint64) {
 	r.host.row.counters[counter] = v
 	w := r.host.world
 	for _, h := range w.hosts {
-		if row := h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
+		if row := &h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
 			row.ringing = true
 			h.Clock().After(time.Duration(w.dice()*(7919+uint64(h.id))%2000)*time.Microsecond, func() {
 				row.ringing = false
@@ -90,7 +90,7 @@ func (r hostRows) Write(offset int, b []byte) {
 func (r hostRows) Read(p process.ID, offset int, b []byte) { copy(b, r.ringOf(p)[offset:]) }
 
 func (r hostRows) ringOf(p process.ID) []byte {
-	row := r.host.world.Host(p).row
+	row := &r.host.world.Host(p).row
 	if row.ring == nil {
 		row.ring = make([]byte, r.Size())
 	}

@@ -136,10 +136,10 @@ func TestRunSimulates(t *testing.T) {
 		require.Contains(t, first, key)
 	}
 	dir := t.TempDir()
-	require.NoError(t, got.Save(dir))
+	require.NoError(t, got.Draw(dir, plot.Style{}))
 	require.FileExists(t, filepath.Join(dir, "figure1-paper.svg"))
 	require.FileExists(t, filepath.Join(dir, "figure1-paper.png"))
-	require.NoError(t, got.Save(""))
+	require.NoError(t, got.Draw("", plot.Style{}))
 }
 
 func TestRunReportsWhatFails(t *testing.T) {

@@ -111,9 +111,6 @@ func (l Line) text(x float64) string {
 	return ""
 }
 
-// Save is Draw with the default style.
-func (c Chart) Save(dir string) error { return c.Draw(dir, plot.Style{}) }
-
 // Draw draws the chart into an existing directory, with the files of plot.Style.Save. With "" it draws
 // nothing.
 func (c Chart) Draw(dir string, style plot.Style) error {

@@ -26,7 +26,7 @@
 //			{Name: "paxos", Dashed: true, Points: []plot.Point{plot.At(1, 2e3)}},
 //		},
 //	}
-//	err := plot.Save(dir, "throughput", p) // dir/throughput.svg, .png, .pdf, .csv and .txt
+//	err := plot.Style{}.Save(dir, "throughput", p) // dir/throughput.svg, .png, .pdf, .csv and .txt
 //
 // For a paper, a Style has the width of a column and leaves the title to the caption, which is in the .txt:
 //

@@ -88,7 +88,7 @@ func TestL3NamesAreInThePicture(t *testing.T) {
 
 func TestL4SaveLeavesAllFiles(t *testing.T) {
 	dir := t.TempDir()
-	require.NoError(t, plot.Save(dir, "throughput", lines()))
+	require.NoError(t, plot.Style{}.Save(dir, "throughput", lines()))
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Len(t, files, 5)
@@ -106,7 +106,7 @@ func TestL4SaveLeavesNothingOfAPictureThatCannotBeDrawn(t *testing.T) {
 	dir := t.TempDir()
 	p := lines()
 	p.Lines[0].Points[1].Y = math.NaN()
-	require.Error(t, plot.Save(dir, "throughput", p))
+	require.Error(t, plot.Style{}.Save(dir, "throughput", p))
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Empty(t, files)

@@ -91,9 +91,6 @@ func (s Style) write(p Picture, format func(page, io.Writer) error, to io.Writer
 	return format(laid, to)
 }
 
-// Save is Style.Save with the zero Style.
-func Save(dir, name string, p Picture) error { return Style{}.Save(dir, name, p) }
-
 // SVG writes the picture, 800 pixels wide.
 func (p Picture) SVG(to io.Writer) error { return Style{}.write(p, page.svg, to) }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
+	"paxon/bench/plot"
 )
 
 func TestSeasons(t *testing.T) {
@@ -42,7 +43,7 @@ func TestSeasons(t *testing.T) {
 	require.NoError(t, got.JSON(&lines))
 	require.Contains(t, lines.String(), `"note":"never comes back"`)
 	dir := t.TempDir()
-	require.NoError(t, got.Save(dir))
+	require.NoError(t, got.Draw(dir, plot.Style{}))
 	values, err := os.ReadFile(filepath.Join(dir, "seasons.csv"))
 	require.NoError(t, err)
 	require.Contains(t, string(values), `crash-stop,"crash loop, ms",cannot restart`)

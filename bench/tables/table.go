@@ -169,9 +169,6 @@ func (r Result) LeastWidth() float64 {
 	return r.scores.LeastWidth()
 }
 
-// Save is Draw with the default style.
-func (r Result) Save(dir string) error { return r.Draw(dir, plot.Style{}) }
-
 // Draw draws the pictures into an existing directory, with the files of plot.Style.Save. With "" it draws
 // nothing.
 func (r Result) Draw(dir string, style plot.Style) error {

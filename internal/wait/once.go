@@ -17,11 +17,11 @@ func Once[T any](f func() T) func() T {
 // Closing lets a method Close take a second call, and concurrent ones. Its zero value is ready.
 type Closing struct {
 	prepared sync.Once
-	release  *func() error // A pointer keeps the structs with a Closing comparable.
+	release  func() error
 }
 
 // Do runs release in the first call. Every call waits for its end, and returns its error.
 func (c *Closing) Do(release func() error) error {
-	c.prepared.Do(func() { c.release = new(Once(release)) })
-	return (*c.release)()
+	c.prepared.Do(func() { c.release = Once(release) })
+	return c.release()
 }

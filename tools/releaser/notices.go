@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 )
 
 // noticesName is the file with the licences of the code and the fonts of others.
@@ -219,11 +221,8 @@ func decoded(data []byte) string {
 	if utf8.Valid(data) {
 		return string(data)
 	}
-	letters := make([]rune, len(data))
-	for i, b := range data {
-		letters[i] = rune(b)
-	}
-	return string(letters)
+	text, _ := charmap.ISO8859_1.NewDecoder().Bytes(data) // Each byte is a letter of Latin-1.
+	return string(text)
 }
 
 // bundled returns the legal comments of the page's script. They must name each of its packages.

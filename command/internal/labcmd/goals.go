@@ -61,11 +61,11 @@ func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, 
 		names = append(names, student[:at], student[at+1:])
 	}
 	for _, name := range names {
-		if r = judge.Lab6For(labs.GoalOf(key, name), s.schedule); r.Verdict.Passed || student == "" {
+		if r = judge.Lab6(judge.Options{}, labs.GoalOf(key, name), s.schedule); r.Verdict.Passed || student == "" {
 			return r, nil
 		}
 	}
-	if r = judge.Lab6(s.schedule); !r.Verdict.Passed {
+	if r = judge.Lab6(judge.Options{}, labs.Goal{}, s.schedule); !r.Verdict.Passed {
 		return r, nil
 	}
 	return judge.Result{}, fmt.Errorf("its two decisions are the goal of none of the names %q: expected the "+
@@ -85,7 +85,7 @@ func (s submission) judgeOwnGoal(words tell.Words) judge.Result {
 	if err != nil {
 		return judge.Refused(6, "The file "+goalFile+" has no goal.", err.Error())
 	}
-	return judge.Lab6With(judge.Options{Words: words}, goal, s.schedule)
+	return judge.Lab6(judge.Options{Words: words}, goal, s.schedule)
 }
 
 // listed lists the labs for the page. A lab that is played there is open, with the learner's goal.

@@ -312,7 +312,7 @@ func (g *grading) judge(
 		r, err = s.gradeOwnGoal(g.Key, learnerOf(p.name), p.student(!g.plain))
 		return r, nil, err
 	case g.lab.Link != "":
-		return judge.Lab6(s.schedule), nil, nil
+		return judge.Lab6(judge.Options{}, labs.Goal{}, s.schedule), nil, nil
 	}
 	w, err := newWorkspace(g.lab, g.Limits, g.module, s.sources)
 	if err != nil {

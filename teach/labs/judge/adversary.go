@@ -19,15 +19,10 @@ const (
 	ownPar = 6
 )
 
-// Lab6 judges an adversary's schedule. The answer is a link, or the text of a schedule.json. The links of the
-// verdict need only the zero teach.Library.
-func Lab6(answer string) Result { return Lab6For(labs.Goal{}, answer) }
-
-// Lab6For is Lab6 with a learner's own goal.
-func Lab6For(goal labs.Goal, answer string) Result { return Lab6With(Options{}, goal, answer) }
-
-// Lab6With is Lab6For in the Words of some options.
-func Lab6With(o Options, goal labs.Goal, answer string) Result {
+// Lab6 judges an adversary's schedule by a learner's own goal, or by the zero Goal, which any two values
+// meet. The answer is a link, or the text of a schedule.json. The verdict is in the Words of the options, and
+// its links need only the zero teach.Library.
+func Lab6(o Options, goal labs.Goal, answer string) Result {
 	u, s, err := readAnswer(answer)
 	if err != nil {
 		return Result{Failed: []string{breaks}, Verdict: teach.Verdict{

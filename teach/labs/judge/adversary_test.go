@@ -42,7 +42,7 @@ func TestAdversary(t *testing.T) {
 		{file.String() + strings.Repeat(" ", 1<<20), "bytes: expected at most 1048576", 0},
 		{"hello", "copy the whole link again", 0},
 	} {
-		r := judge.Lab6(c.answer)
+		r := judge.Lab6(judge.Options{}, labs.Goal{}, c.answer)
 		assert.Contains(t, r.Verdict.Text+r.Verdict.Output, c.names)
 		assert.Equal(t, c.points > 0, r.Verdict.Passed, c.names)
 		assert.Equal(t, c.points, points(r, 6), c.names)

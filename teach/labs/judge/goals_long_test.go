@@ -49,7 +49,7 @@ func TestOwnGoals(t *testing.T) {
 	assert.Equal(t, "p3S8-p1K5", labs.GoalOf("key", "ada").String(), "a course's key outlives a release")
 	assert.NotEqual(t, labs.GoalOf("key", "ada"), labs.GoalOf("other", "ada"))
 	found := new(teach.Desk).Handle(teach.Request{Op: "hunt", Text: labs.Target}).Link
-	require.True(t, judge.Lab6(found).Verdict.Passed, "the page's search")
+	require.True(t, judge.Lab6(judge.Options{}, labs.Goal{}, found).Verdict.Passed, "the page's search")
 	roles, others := map[[2]process.ID]bool{}, found
 	for n := range 30 {
 		g := labs.GoalOf("key", fmt.Sprint("learner", n))
@@ -58,14 +58,14 @@ func TestOwnGoals(t *testing.T) {
 		require.Equal(t, g, parsed)
 		roles[[2]process.ID{g.First.Process, g.Second.Process}] = true
 		own := reach(t, g, false)
-		r := judge.Lab6For(g, own)
+		r := judge.Lab6(judge.Options{}, g, own)
 		require.Contains(t, r.Verdict.Text, "has 6 interventions", g)
 		assert.Equal(t, 100, points(r, 6))
 		for answer, names := range map[string]string{
 			found: "In your run, p", others: "In your run, p",
 			reach(t, g, true): "The lower ballot decides first",
 		} {
-			r := judge.Lab6For(g, answer)
+			r := judge.Lab6(judge.Options{}, g, answer)
 			assert.Contains(t, r.Verdict.Text, names)
 			assert.Zero(t, points(r, 6))
 		}
