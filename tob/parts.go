@@ -55,6 +55,10 @@ type Parts struct {
 	// clients and configurations of their history. A newcomer that replayed that history would skip other
 	// messages than they do. So it delivers nothing before it has a BASE.
 	Restored bool
+	// Foreign reports whether another cluster has named a client, such as the one whose backup this cluster
+	// continues. The earlier messages of such a client may never come. So its messages are Expired at once,
+	// unless the table of clients has it. Foreign may be nil.
+	Foreign func(Client) bool
 	// First is the first instance of a cluster that begins on a snapshot, or 0. It needs Images. A process
 	// that has not passed that instance begins there, with no clients and with the founders as the members.
 	// With Restored, that instance is its horizon too, and the snapshot there must have the same one.

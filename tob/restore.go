@@ -16,6 +16,11 @@ func (t *TOB) NumberClients(first uint64) {
 	t.newOwn()
 }
 
+// foreign reports whether a client belongs to another cluster, and has no message in this one.
+func (t *TOB) foreign(c Client) bool {
+	return t.Foreign != nil && t.clients.Get(c) == nil && t.Foreign(c)
+}
+
 // fromFirst returns the checkpoint to begin with, given the stored one. It stores that of Parts.First, so no
 // instance below is ever proposed or accepted. Earlier builds have decided such instances. These are dropped,
 // unless the history continues beyond them.
