@@ -48,6 +48,7 @@ func TestMistakesInAConfig(t *testing.T) {
 		three + "limits: {window: 4}":     "kv.yaml:6: limits: the engine registers: expected no limits",
 		three + "timeouts: {suspect: 1s}": "kv.yaml:6: timeouts: suspect: 1s: expected none",
 		three + "redisConnections: -1":    "kv.yaml:6: redisConnections: -1: expected more than 0",
+		three + splitOrdered:              "kv.yaml:6: splitCommands: true with the engine ordered",
 		three + "listen: a":               `kv.yaml:6: listen: "a": expected host:port`,
 	} {
 		_, err := host.ReadConfig(write(t, text))
@@ -56,6 +57,8 @@ func TestMistakesInAConfig(t *testing.T) {
 		require.ErrorContains(t, err, says)
 	}
 }
+
+const splitOrdered = "splitCommands: true\nengine: ordered"
 
 func TestExplainedConfigsAreReadTheSame(t *testing.T) {
 	text, err := node.Explain[host.Config](write(t, three+"accept: [[1, 2], [1, 3], [2, 3]]\n"), "a kv.yaml")
@@ -72,6 +75,7 @@ dir: ./data/1
 redis: 127.0.0.1:6379
 redisConnections: 10000  # default
 engine: registers  # default
+splitCommands: false  # default
 prepare: 2  # default
 accept: [[1, 2], [1, 3], [2, 3]]
 fsync: true  # default

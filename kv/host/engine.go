@@ -19,7 +19,7 @@ import (
 
 // Some values of Config.Engine.
 const (
-	// DefaultEngine has a register of CASPaxos for each key.
+	// DefaultEngine has a register of CASPaxos for each key. It is the engine of a Config that names none.
 	DefaultEngine = "registers"
 	// OrderedEngine is a replicated state machine, with transactions over several keys.
 	OrderedEngine = "ordered"

@@ -109,7 +109,7 @@ const maxConnections = 10_000
 // its files.
 func (p *Process) serverOf(c Config) (s redis.Config, err error) {
 	s = redis.Config{
-		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout,
+		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout, SplitCommands: c.SplitCommands,
 		Limits: redis.Limits{Connections: min(c.Complete().RedisConnections, ports.Connections())},
 	}
 	if !c.RedisTLS.IsZero() {

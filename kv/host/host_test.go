@@ -16,14 +16,14 @@ import (
 	"paxon/process"
 )
 
-// open starts a process of a cluster, and returns a client of it.
+// open starts a process of a cluster that splits commands, and returns a client of it.
 func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *redis.Client {
 	t.Helper()
 	log := logrus.New()
 	log.SetOutput(io.Discard)
 	p, err := host.Open(host.Config{
 		Cluster: "test", Process: id, Peers: peers, Join: join, Logger: log,
-		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0",
+		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", SplitCommands: true,
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, p.Close()) })

@@ -52,6 +52,9 @@ type client struct {
 	// overdue is set when a command had no answer in time. Commands that arrived after it are not begun,
 	// because the client will soon give up on all of them.
 	overdue bool
+	// astray is set while the last SELECT was refused. Some clients ignore that refusal, and their commands
+	// on keys would go to the wrong database.
+	astray bool
 
 	multi    *transaction // The commands since MULTI; nil outside of a transaction.
 	watched  *watches

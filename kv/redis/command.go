@@ -109,16 +109,33 @@ func (s *Server) find(c *client, q request) *call {
 		return found
 	}
 	found.keys = d.keys(args)
-	for _, key := range found.keys {
-		if limit := s.config.Limits.Key; len(key) > limit {
-			found.err = errTooLong("key", len(key), limit)
-			return found
-		}
-	}
-	if len(found.keys) == 1 {
+	found.err = found.checkKeys()
+	if found.err == nil && len(found.keys) == 1 {
 		found.key, found.single = string(found.keys[0]), true
 	}
 	return found
+}
+
+// checkKeys returns an error if the call must not use its keys.
+func (c *call) checkKeys() error {
+	if c.astray && (len(c.keys) > 0 || c.command.lists) {
+		return errAstray
+	}
+	for _, key := range c.keys {
+		if limit := c.server.config.Limits.Key; len(key) > limit {
+			return errTooLong("key", len(key), limit)
+		}
+	}
+	if c.splits() && !c.server.config.SplitCommands {
+		return errSeveralKeys
+	}
+	return nil
+}
+
+// splits reports whether the call would be one operation of the engine for each of several keys. A
+// transaction and WATCH never are: they refuse a second key themselves.
+func (c *call) splits() bool {
+	return len(c.keys) > 1 && c.server.transactor == nil && c.multi == nil && c.command.name != "watch"
 }
 
 // keys returns the arguments that are keys.

@@ -27,7 +27,9 @@ func (c *call) timeOfDay() error {
 }
 
 func (c *call) selectDB() error {
-	if err := checkDatabase(c.args[0]); err != nil {
+	err := checkDatabase(c.args[0])
+	c.astray = err != nil
+	if err != nil {
 		return err
 	}
 	return c.ok()
@@ -53,7 +55,8 @@ func (c *call) quitConn() error {
 
 // reset puts the connection into the state of a new one.
 func (c *call) reset() error {
-	c.multi, c.watched, c.tracking, c.mute = nil, nil, tracking{}, mute{}
+	c.forgetWatches()
+	c.multi, c.tracking, c.mute, c.astray = nil, tracking{}, mute{}, false
 	c.byKey, c.resp3, c.in.stranger = false, false, c.server.config.Password != nil
 	c.tell(&c.about.name, "")
 	return c.status("RESET")

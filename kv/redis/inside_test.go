@@ -25,13 +25,13 @@ import (
 	"paxon/kv/kvtest"
 )
 
-// quietServer returns a server without a network.
+// quietServer returns a server without a network. It splits commands.
 func quietServer(tb testing.TB, engine kv.Engine) *Server {
 	tb.Helper()
 	log := logrus.New()
 	log.SetOutput(io.Discard)
 	s, err := newServer(Config{
-		Engine: engine, Expiry: kv.NewExpiry(engine, time.Second, log), Logger: log,
+		Engine: engine, Expiry: kv.NewExpiry(engine, time.Second, log), Logger: log, SplitCommands: true,
 		Limits: Limits{Key: 100, Value: 1000, Arguments: 100, Request: 2000},
 	})
 	require.NoError(tb, err)

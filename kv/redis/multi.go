@@ -31,7 +31,8 @@ func (c *call) isNow() bool {
 	}
 	c.transaction, c.multi = c.multi, nil
 	t := c.transaction
-	t.steps.watched, c.watched = c.watched, nil
+	t.steps.watched = c.watched
+	c.forgetWatches()
 	c.cost += t.cost + t.steps.watched.cost()
 	c.key, c.single, c.size = t.key, t.keyed, c.size+t.size
 	if c.err == nil {
@@ -81,6 +82,12 @@ func (t *transaction) admit(next *call) error {
 	case len(next.keys) == 0 && !next.command.local, next.command.outside:
 		return errNotInMulti(next.command.name)
 	}
+	if next.command.name == "select" { // If it failed only at EXEC, the commands behind it would still run.
+		if err := checkDatabase(next.args[0]); err != nil {
+			next.astray = true
+			return err
+		}
+	}
 	if err := next.keeps(); err != nil {
 		return err
 	}
@@ -113,7 +120,8 @@ func (c *call) discard() error {
 	if c.multi == nil {
 		return errDiscard
 	}
-	c.multi, c.watched = nil, nil
+	c.multi = nil
+	c.forgetWatches()
 	return c.ok()
 }
 

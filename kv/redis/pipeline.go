@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/tidwall/redcon"
+
+	"paxon/kv"
 )
 
 // batch has the commands of a client that are in flight together. They are begun in order, one right
@@ -17,6 +19,9 @@ type batch struct {
 	size   int                // Bytes of their arguments.
 	keys   map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
 	copies copies
+	// observers stop when the batch ends. They are those of the watches that it ends, and those of its WATCH
+	// commands. A watch that takes over an observer leaves nil in its place.
+	observers [][]*kv.Observer
 
 	cost, weight int // The sums of those of the calls.
 	lifetimes    int // How many the calls have begun.
@@ -104,6 +109,7 @@ func (c *client) carryOut() error {
 		return nil
 	}
 	defer func() {
+		b.stopObservers()
 		clear(b.calls)
 		clear(b.keys)
 		b.copies.next(b.size)

@@ -24,11 +24,14 @@ func quiet() logrus.FieldLogger {
 	return log
 }
 
-// start serves an engine in memory until the test ends. Adapt may change the configuration.
+// start serves an engine in memory until the test ends. It splits commands. Adapt may change the
+// configuration.
 func start(tb testing.TB, adapt func(*redis.Config)) *redis.Server {
 	tb.Helper()
 	log := quiet()
-	config := redis.Config{Address: "127.0.0.1:0", Engine: kvtest.NewMemory(), Logger: log}
+	config := redis.Config{
+		Address: "127.0.0.1:0", Engine: kvtest.NewMemory(), Logger: log, SplitCommands: true,
+	}
 	if adapt != nil {
 		adapt(&config)
 	}

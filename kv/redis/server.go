@@ -71,8 +71,9 @@ func newServer(config Config) (*Server, error) {
 		config: config, started: time.Now(), spreadAt: spreadAt, clients: map[*client]struct{}{},
 		turn: make(chan struct{}, 1),
 	}
-	if s.transactor, _ = config.Engine.(kv.Transactor); s.transactor != nil {
-		s.spreadAt = math.MaxInt // The parts of a spread set could be in no transaction.
+	s.transactor, _ = config.Engine.(kv.Transactor)
+	if s.transactor != nil || !config.SplitCommands {
+		s.spreadAt = math.MaxInt // Commands on the parts of a spread set would not be atomic.
 	}
 	s.commands = table(config.Commands, s.transactor != nil)
 	s.memory.init(config.Limits)
@@ -179,7 +180,9 @@ func (s *Server) leave(c *client) {
 	s.mu.Unlock()
 	s.crowd.Leave(&c.pace)
 	c.stop()
-	c.out, c.ahead, c.multi, c.watched = nil, nil, nil, nil // A change without an outcome keeps the client.
+	c.forgetWatches()
+	c.batch.stopObservers()
+	c.out, c.ahead, c.multi = nil, nil, nil // A change without an outcome keeps the client.
 	c.backlog.parts = nil
 	c.backlog.share.Release()
 	unread := errors.Is(c.late.failed, os.ErrDeadlineExceeded)

@@ -1,10 +1,18 @@
 package redis
 
+import (
+	"slices"
+
+	"paxon/kv"
+)
+
 // watches are the keys of WATCH, each with its version at that time.
 type watches struct {
 	keys  []string
 	found map[string]watched
 	size  int // Bytes of the keys.
+	// observers has one for each key that was missing.
+	observers []*kv.Observer
 }
 
 // cost returns the memory of the watches, which may be nil.
@@ -18,15 +26,22 @@ func (w *watches) cost() int {
 type watched struct {
 	exists  bool
 	version uint64
+	// observer is nil if the key existed.
+	observer *kv.Observer
 }
 
-// still reports whether a key is unchanged. A key that did not exist may have been set and deleted since.
-// Only an exact engine shows that, while it keeps the version of the deletion.
+// still reports whether a key is unchanged. A key that is missing again may have been set and deleted since.
+// The observer shows that if this process has seen the key. An exact engine shows it in any case, while it
+// keeps the version of the deletion.
 func (w watched) still(cur current, exact bool) bool {
-	if !w.exists && !cur.exists && (!exact || cur.version == 0) {
-		return true
+	switch {
+	case w.exists || cur.exists:
+		return w.exists == cur.exists && w.version == cur.version
+	case w.observer.ExistedAfter(w.version):
+		return false
+	default:
+		return !exact || cur.version == 0 || cur.version == w.version
 	}
-	return w.exists == cur.exists && w.version == cur.version
 }
 
 func (c *call) watch() error {
@@ -37,13 +52,14 @@ func (c *call) watch() error {
 		return err
 	}
 	keys := c.keyNames()
+	slices.Sort(keys)
+	keys = slices.Compact(keys)
+	observers := c.observe(keys) // Before the read, so that no change falls between the two.
 	if c.server.transactor != nil {
-		return c.readAll(keys, func(all []current) error { return c.addWatches(keys, all) })
+		return c.readAll(keys, func(all []current) error { return c.addWatches(keys, all, observers) })
 	}
-	for _, key := range keys {
-		if key != keys[0] {
-			return errCrossSlot
-		}
+	if len(keys) > 1 {
+		return errCrossSlot
 	}
 	c.key = keys[0]
 	return c.read(func(cur current) error {
@@ -53,12 +69,22 @@ func (c *call) watch() error {
 		case c.watched != nil && c.watched.keys[0] != c.key:
 			return errCrossSlot
 		}
-		return c.addWatches(keys[:1], []current{cur})
+		return c.addWatches(keys, []current{cur}, observers)
 	})
 }
 
+// observe returns an observer for each key. They stop with the batch, except those that addWatches takes.
+func (c *call) observe(keys []string) []*kv.Observer {
+	observers := make([]*kv.Observer, len(keys))
+	for i, key := range keys {
+		observers[i] = c.server.config.Expiry.Observe(key)
+	}
+	c.batch.observers = append(c.batch.observers, observers)
+	return observers
+}
+
 // addWatches watches more keys. A key that is watched already keeps its first version.
-func (c *call) addWatches(keys []string, all []current) error {
+func (c *call) addWatches(keys []string, all []current, observers []*kv.Observer) error {
 	if c.watched == nil {
 		c.watched = &watches{found: map[string]watched{}}
 	}
@@ -71,12 +97,36 @@ func (c *call) addWatches(keys []string, all []current) error {
 			return errWatches(limits)
 		}
 		w.keys, w.size = append(w.keys, key), w.size+len(key)
-		w.found[key] = watched{all[i].exists, all[i].version}
+		found := watched{exists: all[i].exists, version: all[i].version}
+		if !found.exists {
+			found.observer, observers[i] = observers[i], nil
+			w.observers = append(w.observers, found.observer)
+		}
+		w.found[key] = found
 	}
 	return c.ok()
 }
 
 func (c *call) unwatch() error {
-	c.watched = nil
+	c.forgetWatches()
 	return c.ok()
+}
+
+// forgetWatches ends the watches. Their observers run until the batch ends, because its EXEC asks them.
+func (c *client) forgetWatches() {
+	if c.watched != nil {
+		c.batch.observers = append(c.batch.observers, c.watched.observers)
+	}
+	c.watched = nil
+}
+
+func (b *batch) stopObservers() {
+	for _, observers := range b.observers {
+		for _, o := range observers {
+			if o != nil {
+				o.Stop()
+			}
+		}
+	}
+	b.observers = nil
 }
