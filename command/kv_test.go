@@ -1,6 +1,7 @@
 package command
 
 import (
+	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -165,6 +166,45 @@ func TestKVLocal(t *testing.T) {
 	r := paxon(t, "", "kv", "--dir", dir, "--processes", "5")
 	assert.Equal(t, shell.StatusUsage, r.status)
 	assert.Contains(t, r.stderr, "belongs to 3 processes")
+}
+
+// An earlier release wrote no engine into the kv.json of a store of registers.
+func TestOnlyANewLocalStoreIsOrdered(t *testing.T) {
+	addresses, err := ports.Free(2)
+	require.NoError(t, err)
+	args := []string{"kv", "-n", "1", "--port", fmt.Sprint(portOf(t, addresses[0])), "--dir"}
+	mset := func(more ...string) (info string, _ error) {
+		c := exec.CommandContext(t.Context(), program, append(args, more...)...)
+		out, err := c.StdoutPipe()
+		require.NoError(t, err)
+		require.NoError(t, c.Start())
+		defer func() {
+			require.NoError(t, c.Process.Signal(syscall.SIGINT))
+			require.NoError(t, c.Wait())
+		}()
+		require.True(t, bufio.NewScanner(out).Scan())
+		client := redisClient(addresses[0], "")
+		defer client.Close()
+		return client.Info(t.Context()).Val(), client.MSet(t.Context(), "a", 1, "b", 2).Err()
+	}
+
+	fresh := t.TempDir()
+	r := paxon(t, "", append(args, fresh, "--split-commands")...)
+	assert.Equal(t, shell.StatusUsage, r.status)
+	assert.Contains(t, r.stderr, "--engine registers")
+	assert.NoFileExists(t, filepath.Join(fresh, "kv.json"))
+	info, err := mset(fresh)
+	require.NoError(t, err)
+	assert.Contains(t, info, "# Ordered")
+
+	old := t.TempDir()
+	remembered := fmt.Appendf(nil, `{"links":[%q]}`, addresses[1])
+	require.NoError(t, os.WriteFile(filepath.Join(old, "kv.json"), remembered, 0o600))
+	_, err = mset(old)
+	require.ErrorContains(t, err, "CROSSSLOT")
+	info, err = mset(old, "--split-commands")
+	require.NoError(t, err)
+	assert.Contains(t, info, "# Registers")
 }
 
 // portsInARow finds three ports that follow each other, from the port of an address on.

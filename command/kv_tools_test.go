@@ -21,7 +21,7 @@ import (
 	"paxon/internal/ports"
 )
 
-// toolsSession is "paxon kv --processes 3", used by redis-cli and redis-benchmark as they come.
+// toolsSession is "paxon kv --engine registers", used by redis-cli and redis-benchmark as they come.
 type toolsSession struct {
 	t    *testing.T
 	dir  string
@@ -47,7 +47,8 @@ func startTools(t *testing.T) *toolsSession {
 	addresses, err := ports.Free(3)
 	require.NoError(t, err)
 	s := &toolsSession{t: t, dir: t.TempDir(), port: portsInARow(t, addresses[0]), pids: map[int]int{}}
-	c := exec.Command(program, "kv", "--processes", "3", "--dir", s.dir, "--port", strconv.Itoa(s.port))
+	c := exec.Command(program, "kv", "--processes", "3", "--dir", s.dir, "--port", strconv.Itoa(s.port),
+		"--engine", "registers")
 	out, err := c.StdoutPipe()
 	require.NoError(t, err)
 	require.NoError(t, c.Start())

@@ -34,7 +34,7 @@ func (r *runner) engines(ctx context.Context) (Result, error) {
 	var both []*rival
 	for _, engine := range []string{"registers", "ordered"} {
 		both = append(both, &rival{name: engine, open: func(ctx context.Context, dir string) (Store, error) {
-			return openPaxon(ctx, r.Paxon, benchmark, dir, "--engine", engine)
+			return openPaxon(ctx, r.Paxon, benchmark, dir, engine)
 		}})
 	}
 	if err := r.with(ctx, both, func() error { return r.engineRounds(ctx, both) }); err != nil {

@@ -24,7 +24,7 @@ func (r *runner) rivals() ([]*rival, error) {
 	}
 	all := []*rival{
 		{name: "Paxon", open: func(ctx context.Context, dir string) (Store, error) {
-			return openPaxon(ctx, r.Paxon, benchmark, dir)
+			return openPaxon(ctx, r.Paxon, benchmark, dir, "registers")
 		}},
 		{name: "redis, one server", single: true, open: func(ctx context.Context, dir string) (Store, error) {
 			return openRedis(ctx, benchmark, dir)
@@ -39,15 +39,18 @@ func (r *runner) rivals() ([]*rival, error) {
 	return all, nil
 }
 
-// openPaxon starts three processes that keep values by key, each of the operating system's.
-func openPaxon(ctx context.Context, program, benchmark, dir string, flags ...string) (Store, error) {
+// openPaxon starts three processes that keep values by key, each of the operating system's. Unless the engine
+// is ordered, they split commands: the table of engines measures MSET.
+func openPaxon(ctx context.Context, program, benchmark, dir, engine string) (Store, error) {
 	port, addresses, err := consecutive(Regions)
 	if err != nil {
 		return nil, err
 	}
 	c := exec.CommandContext(ctx, program, "kv", "--processes", strconv.Itoa(Regions), "--dir",
-		filepath.Join(dir, "kv"), "--port", strconv.Itoa(port))
-	c.Args = append(c.Args, flags...)
+		filepath.Join(dir, "kv"), "--port", strconv.Itoa(port), "--engine", engine)
+	if engine != "ordered" {
+		c.Args = append(c.Args, "--split-commands")
+	}
 	s, err := startStore(ctx, c, benchmark, addresses)
 	if err != nil {
 		return nil, err

@@ -37,6 +37,7 @@ type Config struct {
 	Addresses, Peers map[int]string
 	Join             bool
 	Engine           string
+	SplitCommands    bool
 	RequirepassFile  string
 }
 
@@ -85,6 +86,9 @@ func (c Config) Write(dir string) error {
 		y.word("join", "true")
 	}
 	y.word("engine", c.Engine)
+	if c.SplitCommands {
+		y.word("splitCommands", "true")
+	}
 	y.path("requirepassFile", c.RequirepassFile)
 	return durable.Replace(vfs.Default, Path(dir, c.Process, ".yaml"), y)
 }

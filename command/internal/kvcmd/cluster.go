@@ -38,7 +38,9 @@ type Cluster struct {
 	Port      int    // For clients of process 1. The others have the ports after it.
 	Dir       string // Has the storage and the configuration of each process.
 	NoFsync   bool
-	Engine    string // Empty for that of the directory, or host.DefaultEngine in a new one.
+	Engine    string // Empty for that of the directory, or host.OrderedEngine in a new one.
+	// SplitCommands is that of host.Config. The directory does not remember it.
+	SplitCommands bool
 	// PasswordFile has the passwords that clients must give one of. It is empty for none.
 	PasswordFile string
 }
@@ -161,7 +163,7 @@ func (c Cluster) prepare(notes io.Writer) error {
 	for id := 1; id <= c.Processes; id++ {
 		config := launch.Config{
 			Cluster: "kv", Process: id, Redis: c.address(id), Fsync: new(!c.NoFsync), Peers: peers,
-			Engine: d.Engine, RequirepassFile: c.PasswordFile,
+			Engine: d.Engine, SplitCommands: c.SplitCommands, RequirepassFile: c.PasswordFile,
 		}
 		if err := config.Write(c.Dir); err != nil {
 			return err
@@ -182,10 +184,13 @@ func (c Cluster) remember() (d directory, err error) {
 				Expected: "a new directory, or one of an earlier run",
 			}
 		}
+		d.Engine = cmp.Or(c.Engine, host.OrderedEngine)
+		if err := c.checkSplit(d); err != nil {
+			return d, err
+		}
 		if d.Links, err = ports.Free(c.Processes); err != nil {
 			return d, err
 		}
-		d.Engine = c.Engine
 		if text, err = json.Marshal(d); err != nil {
 			return d, err
 		}
@@ -209,7 +214,16 @@ func (c Cluster) remember() (d directory, err error) {
 				"paxon kv members --help"),
 		}}
 	}
-	return d, nil
+	return d, c.checkSplit(d)
+}
+
+// checkSplit refuses to split commands with the engine that never needs it.
+func (c Cluster) checkSplit(d directory) error {
+	if c.SplitCommands && d.Engine == host.OrderedEngine {
+		return cli.Usagef("--split-commands with the engine ordered, which splits no command: " +
+			"expected no such flag, or a store with --engine registers")
+	}
+	return nil
 }
 
 // answers waits until a process answers clients.

@@ -18,14 +18,17 @@ func NewKVCommand(p cli.Program) *cobra.Command {
 		Long: `Start processes on this machine that keep a key-value store together, and serve
 Redis clients. Values are strings, hashes and sorted sets. Process 1 listens at
 --port, the others at the ports after it. A client may use any process, and the
-store works as long as a majority of the processes runs. Commands on one key are
+store works as long as a majority of the processes runs. Commands are
 linearizable, and a change is on the disks of a majority before it is
-acknowledged. With --engine ordered, commands and transactions on several keys
-are atomic too.
+acknowledged.
+
+A new store gets the engine ordered, where commands and transactions on several
+keys are atomic. The engine registers has no leader, and refuses such commands.
+With --split-commands, it carries out MSET, MGET, DEL and the like key by key.
 
 The command runs until Ctrl-C. It does not restart a process that dies:
 "paxon kv node --config DIR/ID.yaml" does. A later run with the same --dir
-continues with the same data.
+continues with the same data and engine.
 
 docs/store.md is the manual for clients.`,
 		Example: `  paxon kv
@@ -34,8 +37,8 @@ docs/store.md is the manual for clients.`,
   redis-cli -p 6379 set greeting hello
   redis-cli -p 6380 get greeting
 
-  # A store with transactions over several keys, and a password.
-  paxon kv --engine ordered --dir bank --password-file passwords
+  # A store without a leader, and with a password.
+  paxon kv --engine registers --dir counters --password-file passwords
 
   # Which processes the store has.
   paxon kv members list`,
@@ -52,8 +55,10 @@ docs/store.md is the manual for clients.`,
 	f.BoolVar(&o.NoFsync, "no-fsync", false,
 		"do not wait for the disks: a crash of a machine may lose any number of acknowledged changes")
 	f.StringVar(&o.Engine, "engine", "",
-		"replicate a new store by `ENGINE`: registers (the default), ordered, generalized, "+
+		"replicate a new store by `ENGINE`: ordered (the default), registers, generalized, "+
 			"generalized=centered or generalized=unique")
+	f.BoolVar(&o.SplitCommands, "split-commands", false,
+		"with another engine than ordered, allow the commands that it cannot carry out atomically")
 	f.StringVar(&o.PasswordFile, "password-file", "", "make clients give a line of `FILE` as their password")
 	c.AddCommand(newKVNodeCommand(), newKVMembersCommand())
 	return c

@@ -18,6 +18,7 @@ process 1 of three:
   process: 1
   dir: ./data/1             # stable storage, for this process only
   redis: 127.0.0.1:6379     # where clients connect
+  engine: ordered           # or registers or generalized; a file without this key has registers
   peers:                    # id: host:port of the processes that the cluster begins with
     1: 10.0.0.1:7101
     2: 10.0.0.2:7101
@@ -27,9 +28,9 @@ These keys are optional:
 
   listen: 0.0.0.0:7101      # where the other processes connect, if not at the address in peers
   fsync: true               # with false, a crash of a machine may lose any change
-  prepare: 2                # size of a prepare quorum, or lists of ids; by default a majority
+  prepare: 2                # with registers: size of a prepare quorum, or lists of ids
   accept: [[1, 2], [1, 3], [2, 3]]   # the same for accept quorums; each meets every prepare quorum
-  engine: registers         # or ordered, for transactions over several keys; or generalized
+  splitCommands: true       # not with ordered: allows commands that are not atomic, such as MSET
   requirepassFile: pass     # clients must give one of its lines; or requirepass: TEXT
   redisTLS: {cert: p1.crt, key: p1.key}   # TLS for clients; with ca, they need certificates
   tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # mutual TLS between the processes
