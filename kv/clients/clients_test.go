@@ -18,7 +18,7 @@ type library func(t *testing.T, address string) (incr func(ctx context.Context, 
 // TestClients has each library use one cluster. Then each sends INCR while no majority answers. The outcome
 // is unknown to its caller, but the change must not count twice.
 func TestClients(t *testing.T) {
-	c := startCluster(t, build(t), "registers")
+	c := startCluster(t, build(t), "engine: registers")
 	incr := map[string]func(context.Context, string) (int64, error){}
 	for name, use := range map[string]library{
 		"go-redis": useGoRedis, "redigo": useRedigo, "rueidis": useRueidis,

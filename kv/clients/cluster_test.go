@@ -21,9 +21,10 @@ import (
 
 const processes = 3
 
-// cluster is three processes of "paxon kv node". Clients use the first one.
+// cluster is three processes of "paxon kv node". Most clients use the first one.
 type cluster struct {
-	address string // For clients.
+	address string   // For clients.
+	all     []string // The addresses for clients of all processes.
 	running [processes]*exec.Cmd
 }
 
@@ -37,18 +38,19 @@ func build(t *testing.T) (program string) {
 	return builds.Today(t, "./cmd/paxon")
 }
 
-func startCluster(t *testing.T, program, engine string) *cluster {
+// startCluster starts processes whose files end with some keys.
+func startCluster(t *testing.T, program, keys string) *cluster {
 	t.Helper()
 	dir := t.TempDir()
 	addresses, err := ports.Free(2 * processes)
 	require.NoError(t, err)
 	links, redises := addresses[:processes], addresses[processes:]
-	c := &cluster{address: redises[0]}
+	c := &cluster{address: redises[0], all: redises}
 	for i := range c.running {
 		config := filepath.Join(dir, fmt.Sprintf("%d.yaml", i+1))
 		text := fmt.Sprintf("cluster: clients\nprocess: %d\ndir: %s\nredis: %s\n"+
-			"peers: {1: %s, 2: %s, 3: %s}\nengine: %s\n",
-			i+1, filepath.Join(dir, fmt.Sprint(i+1)), redises[i], links[0], links[1], links[2], engine)
+			"peers: {1: %s, 2: %s, 3: %s}\n%s\n",
+			i+1, filepath.Join(dir, fmt.Sprint(i+1)), redises[i], links[0], links[1], links[2], keys)
 		require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
 		c.running[i] = start(t, program, "kv", "node", "--config", config)
 	}

@@ -34,25 +34,33 @@ type trial struct {
 // These libraries set no deadline for a whole pipeline.
 const patient = "redigo redis-py"
 
-// control runs each trial against redis-server and both engines. Answers and final keys must be equal.
-func control(t *testing.T, trials []trial) {
+// startRedis starts a redis-server, and returns its address.
+func startRedis(t *testing.T) string {
 	t.Helper()
 	probe := exec.Command("sh", "-c", "redis-server -v && /usr/bin/python3 -c 'import redis'")
 	require.NoError(t, probe.Run(), "not run: it needs Debian's redis-server and python3-redis")
-	t.Setenv("PAXON_COMMAND_TIMEOUT", "1m") // A busy machine must not make an outcome unknown.
 	free, err := ports.Free(1)
 	require.NoError(t, err)
 	host, port, _ := strings.Cut(free[0], ":")
 	start(t, "redis-server", "--bind", host, "--port", port, "--save", "", "--dir", t.TempDir())
 	await(t, free[0])
-	program, stores := build(t), map[string]string{}
-	for _, engine := range []string{"registers", "ordered"} {
-		stores[engine] = startCluster(t, program, engine).address
+	return free[0]
+}
+
+// control runs each trial against redis-server and both engines. Answers and final keys must be equal.
+// A trial has one client, so it cannot tell that registers splits its commands.
+func control(t *testing.T, trials []trial) {
+	t.Helper()
+	t.Setenv("PAXON_COMMAND_TIMEOUT", "1m") // A busy machine must not make an outcome unknown.
+	model, program := startRedis(t), build(t)
+	stores := map[string]string{
+		"registers": startCluster(t, program, "engine: registers\nsplitCommands: true").address,
+		"ordered":   startCluster(t, program, "engine: ordered").address,
 	}
 	for _, one := range trials {
 		for library := range strings.FieldsSeq(one.libraries) {
 			t.Run(one.name+"/"+library, func(t *testing.T) {
-				want := one.run(t, pipers[library], "redis-server", free[0])
+				want := one.run(t, pipers[library], "redis-server", model)
 				for engine, address := range stores {
 					for i, got := range one.run(t, pipers[library], engine, address) {
 						if got != want[i] {

@@ -2,5 +2,5 @@
 //
 // It is a module of its own, so that programs that import Paxon do not depend on these libraries. Those of
 // JavaScript need "npm ci" in the folder javascript; that of Python is Debian's package python3-redis.
-// The control compares the answers with those of Debian's redis-server.
+// The control compares the answers with those of Debian's redis-server, also for concurrent clients.
 package clients

@@ -43,12 +43,19 @@ func pipeGoRedis(ctx context.Context, address string, commands []string) (answer
 	return answers, nil
 }
 
-func pipeRedigo(ctx context.Context, address string, commands []string) (answers []string, _ error) {
+func pipeRedigo(ctx context.Context, address string, commands []string) ([]string, error) {
 	c, err := redis.DialContext(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
 	defer c.Close()
+	return pipeOn(c, commands)
+}
+
+// text describes an answer that redigo has read.
+func text(answer any) string { return fmt.Sprintf("%s", answer) }
+
+func pipeOn(c redis.Conn, commands []string) (answers []string, _ error) {
 	for _, command := range commands {
 		all := words(command)
 		if err := c.Send(all[0].(string), all[1:]...); err != nil {
@@ -57,7 +64,7 @@ func pipeRedigo(ctx context.Context, address string, commands []string) (answers
 	}
 	results, err := redis.Values(c.Do(""))
 	for _, result := range results {
-		answers = append(answers, fmt.Sprintf("%s", result))
+		answers = append(answers, text(result))
 	}
 	return answers, err
 }
