@@ -59,7 +59,7 @@ func (b *bank) ApplyAll(batch *machine.Batch) {
 	}
 }
 
-// Apply implements machine.Machine. A replica calls it only if a wrapper hides machine.Durable.
+// Apply implements machine.Machine. A replica calls ApplyAll in its place.
 func (*bank) Apply(machine.Command) []byte {
 	panic("bank: Apply was called: expected ApplyAll, so a wrapper must embed machine.Durable")
 }

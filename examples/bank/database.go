@@ -128,8 +128,13 @@ func (d *database) end() error {
 	}
 	tx := d.tx
 	d.tx, d.pending = nil, 0
+	// Bbolt panics in a commit if the file is damaged. So the transaction counts as lost until Commit returns.
+	d.lost = errUndone
+	defer tx.Rollback() //nolint:errcheck // It frees the lock of bbolt after a panic, and otherwise does nothing.
 	if err := tx.Commit(); err != nil {
 		d.lost = fmt.Errorf("%w: %w", errUndone, err)
+		return d.lost
 	}
-	return d.lost
+	d.lost = nil
+	return nil
 }

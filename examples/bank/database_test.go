@@ -131,6 +131,17 @@ func TestAFailedCommitEndsTheBank(t *testing.T) {
 	staysFailed(t, b)
 }
 
+// The accounts get a wrong page, as from a damaged file. Bbolt panics when the commit frees that page.
+func TestACommitThatPanicsEndsTheBank(t *testing.T) {
+	b := annHas100(t)
+	require.NoError(t, b.update(func(tx *bbolt.Tx) (int, error) {
+		ledgerOf(tx).accounts.SetRootPage(1)
+		return 1, nil
+	}))
+	require.Panics(t, func() { _ = b.Sync() })
+	staysFailed(t, b)
+}
+
 func TestHalfAChangeIsNeverCommitted(t *testing.T) {
 	b, broken := annHas100(t), errors.New("broken")
 	err := b.update(func(tx *bbolt.Tx) (int, error) {
