@@ -36,7 +36,7 @@ func backedUp(t *testing.T) (backup, ticket []byte, last machine.Result) {
 		last = c.do(s, "a", 2)
 		c.Kill(2, 3)
 		var b bytes.Buffer
-		at, err := c.at[1].Backup(c.ctx, &b)
+		at, err := c.at[1].Backup(machine.AllowStale(c.ctx), &b)
 		require.NoError(c.t, err)
 		require.Equal(c.t, last.At, at)
 		backup = b.Bytes()

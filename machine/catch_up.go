@@ -3,5 +3,5 @@ package machine
 import "context"
 
 // CatchUp waits until this replica has applied every command that was acknowledged before the call. A later
-// View or Backup has their effects. Its cost and its errors are those of Read.
+// View has their effects. Its cost and its errors are those of Read.
 func (r *Replica[M]) CatchUp(ctx context.Context) error { return r.Read(ctx, func(M) {}) }

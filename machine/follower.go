@@ -78,16 +78,16 @@ func (f *Follower) Await(ctx context.Context, l register.Instance) error {
 	}
 }
 
-// CatchUp waits until the machine has applied every message that was acknowledged before the call. A later
-// Backup has their effects. It needs a quorum. The error is one of node.Node.CatchUp, or of Await.
+// CatchUp waits until the machine has applied every message that was acknowledged before the call. It
+// needs a quorum. The error is one of node.Node.CatchUp, or of Await.
 func (f *Follower) CatchUp(ctx context.Context) error {
 	if err := f.host.checkReplica(); err != nil {
 		return err
 	}
-	if err := f.Node().CatchUp(ctx); err != nil {
+	next, err := f.host.askQuorum(ctx)
+	if err != nil {
 		return err
 	}
-	_, next := f.Node().Bounds()
 	return f.Await(ctx, next-1)
 }
 

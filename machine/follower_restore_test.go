@@ -109,7 +109,6 @@ func (c *followers) counts(id process.ID) map[string]int {
 
 func (c *followers) backup(id process.ID) []byte {
 	var file bytes.Buffer
-	require.NoError(c.t, c.of[id].CatchUp(c.ctx))
 	_, err := c.of[id].Backup(c.ctx, &file)
 	require.NoError(c.t, err)
 	return file.Bytes()

@@ -150,7 +150,7 @@ func TestADurableSurvivorGivesAllCommandsOfASecondAgo(t *testing.T) {
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		c.PowerFailure()
 		c.Start(3)
-		saved, err := at[3].Backup(t.Context(), io.Discard)
+		saved, err := at[3].Backup(machine.AllowStale(t.Context()), io.Discard)
 		require.NoError(t, err)
 		require.Equal(t, last.At, saved)
 	})

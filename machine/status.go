@@ -32,7 +32,8 @@ type Status struct {
 	Fetched uint64 `json:"fetched"`
 	// Failed counts the images since the start that could not be written.
 	Failed uint64 `json:"failed,omitempty"`
-	// SnapshotFailure is why the last snapshot could not be written. It is empty after a success.
+	// SnapshotFailure is why the last snapshot could not be written. It is empty after a success. It is also
+	// set while a snapshot has written nothing for Config.Silence.
 	SnapshotFailure string `json:"snapshotFailure,omitempty"`
 	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool `json:"needsImage"`
@@ -84,7 +85,9 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
 		})
 		s.Awaits, s.Stalled = h.awaited(), h.part.Stalled()
-		s.SnapshotFailure = causeOf(h.counts.unwritten.Load())
+		if err := h.snapshotFailure(); err != nil {
+			s.SnapshotFailure = err.Error()
+		}
 		h.describeClocks(&s)
 		h.reviewWarnings(&s)
 		if !h.plain {
@@ -98,7 +101,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 	return s, nil
 }
 
-// watch logs an applier that makes no progress, and stops the replica with its process.
+// watch logs an applier or a snapshot that makes no progress, and stops the replica with its process.
 func (h *host) watch() {
 	var before tob.Position
 	for tick := time.Tick(h.config.Patience); ; {
@@ -118,6 +121,9 @@ func (h *host) watch() {
 		}
 		if before = now; h.stranded() {
 			h.node.Log().Warn(errStranded.Error())
+		}
+		if err := h.checkSilent(); err != nil {
+			h.node.Log().WithError(err).Warn("the machine's snapshot is silent")
 		}
 		h.node.Post(h.logAwaited)
 		h.node.Post(h.logStalled)

@@ -26,8 +26,8 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 		})
 		err = h.await(ctx, later)
 	}
-	if unwritten := h.counts.unwritten.Load(); err != nil && unwritten != nil {
-		err = fmt.Errorf("%w (the last snapshot has failed: %w)", err, *unwritten)
+	if failure := h.snapshotFailure(); err != nil && failure != nil {
+		err = fmt.Errorf("%w (the last snapshot has failed: %w)", err, failure)
 	}
 	return first, err
 }

@@ -25,6 +25,7 @@ type worker struct{ *host }
 type counts struct {
 	written, fetched, failed atomic.Uint64
 	disputed                 atomic.Bool
+	silence                  silence
 	// These are why the last image could not be written, fetched or hashed. Each is nil after a success.
 	unwritten, unfetched, undigested atomic.Pointer[error]
 	warned                           sync.Map // Its keys are the warnings of MapImage.
@@ -85,6 +86,8 @@ func (w worker) Snapshot(done func()) {
 }
 
 func (w worker) writeImage() (state.Base, error) {
+	w.counts.silence.begin()
+	defer w.counts.silence.end()
 	var save func(state.ImageWriter) (state.Base, error)
 	err := w.change(func() (err error) {
 		save, err = w.applier.state.Snapshot()
@@ -95,7 +98,7 @@ func (w worker) writeImage() (state.Base, error) {
 		return state.Base{}, err
 	}
 	w.applier.signal()
-	return save(w.warning(w.images.WriteImage))
+	return save(w.warning(w.counts.silence.watching(w.images.WriteImage)))
 }
 
 func (w worker) Sync(done func()) {

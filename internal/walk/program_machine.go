@@ -199,18 +199,15 @@ func (r *replica) read(ctx context.Context) (v view, err error) {
 }
 
 func (r *replica) backup(ctx context.Context) (*saved, error) {
-	if _, err := r.read(ctx); err != nil { // The replica catches up.
-		return nil, err
-	}
-	return r.staleBackup(ctx)
-}
-
-// staleBackup asks no quorum.
-func (r *replica) staleBackup(ctx context.Context) (*saved, error) {
 	return r.save(func(w io.Writer) error {
 		_, err := r.Backup(ctx, w)
 		return err
 	})
+}
+
+// staleBackup asks no quorum.
+func (r *replica) staleBackup(ctx context.Context) (*saved, error) {
+	return r.backup(machine.AllowStale(ctx))
 }
 
 func (r *replica) truncate(ctx context.Context) error {

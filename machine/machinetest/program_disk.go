@@ -3,22 +3,35 @@ package machinetest
 import (
 	"slices"
 
+	"paxon/machine/internal/shape"
 	"paxon/machine/state"
 )
 
 // In the cluster of a run, a Durable machine gets one command in each ApplyAll, and an empty disk at each
 // start. A real replica gives it batches, and restarts it on its disk. Two replays of the run do so too.
 
-// hidesDurable returns the failure of a program that has Reopen for a machine that is not Durable.
+// hidesDurable returns the failure of a program whose machine has a disk, and is not Durable.
 func (s *subject) hidesDurable() *Failure {
-	if s.Reopen == nil {
-		return nil
-	}
-	f := s.experiment(nil, func(r *reference) *finding { return notDurable("New", r.machine.Machine) })
+	f := s.experiment(nil, func(r *reference) *finding {
+		if s.Reopen == nil {
+			return hiddenDurable("New", r.machine.Machine)
+		}
+		return notDurable("New", r.machine.Machine)
+	})
 	if f == nil {
 		return nil
 	}
 	return &Failure{Seed: s.FirstSeed, Mistake: f.mistake, Detail: "The program " + f.detail}
+}
+
+// hiddenDurable finds a wrapper that machine.Open would refuse.
+func hiddenDurable(from string, m state.Machine) *finding {
+	hidden := shape.Hidden[state.Machine, state.Durable](m)
+	if hidden == nil {
+		return nil
+	}
+	return found(HidesDurable, "has a wrapper that hides Durable: %s returns a %T, which holds a %v.",
+		from, m, hidden)
 }
 
 func notDurable(from string, m state.Machine) *finding {

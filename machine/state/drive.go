@@ -3,17 +3,21 @@ package state
 import (
 	"io"
 
+	"paxon/machine/internal/shape"
 	"paxon/tob"
 )
 
 // Drive opens an empty Durable machine, and returns a Machine that passes each command on as an ApplyAll.
 // It is for tests without a replica. The marks are of no use to a replica.
 func Drive(d Durable) (Machine, error) {
-	_, err := d.Open()
-	return driven{d}, err
+	mark, err := d.Open()
+	return driven{d, len(mark) == 0}, err
 }
 
-type driven struct{ machine Durable }
+type driven struct {
+	machine Durable
+	empty   shape.Intended // The database had no mark, so a replica may apply the whole history to it.
+}
 
 func (d driven) Apply(c Command) []byte {
 	results, _ := DriveBatch(d.machine, c)

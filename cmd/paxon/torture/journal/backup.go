@@ -48,7 +48,7 @@ func Backup(ctx context.Context, server string, w io.Writer) error {
 
 // serveBackup leaves a cut backup after a late failure, and Begin refuses that.
 func (s *Server) serveBackup(w http.ResponseWriter, r *http.Request) {
-	if _, err := s.replica.Backup(r.Context(), w); err != nil {
+	if _, err := s.replica.Backup(machine.AllowStale(r.Context()), w); err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 	}
 }
