@@ -37,11 +37,35 @@ func addressesOf(ctx context.Context, address string) ([]string, error) {
 		return nil, &net.DNSError{Name: host, Err: "no address", IsNotFound: true}
 	}
 	var addresses []string
-	for _, ip := range ips {
+	for _, ip := range alternating(ips) {
 		addresses = append(addresses, net.JoinHostPort(ip.String(), port))
 	}
 	return addresses, nil
 }
+
+// alternating lets IPv6 and IPv4 take turns, as RFC 8305 asks. So a family that drops all packets delays the
+// other only once. The first address stays the first, and each family keeps its order.
+func alternating(ips []net.IPAddr) []net.IPAddr {
+	var preferred, others, mixed []net.IPAddr
+	for _, ip := range ips {
+		if isIPv4(ip) == isIPv4(ips[0]) {
+			preferred = append(preferred, ip)
+		} else {
+			others = append(others, ip)
+		}
+	}
+	for i := range max(len(preferred), len(others)) {
+		if i < len(preferred) {
+			mixed = append(mixed, preferred[i])
+		}
+		if i < len(others) {
+			mixed = append(mixed, others[i])
+		}
+	}
+	return mixed
+}
+
+func isIPv4(ip net.IPAddr) bool { return ip.IP.To4() != nil }
 
 type dialer func(ctx context.Context, network, address string) (net.Conn, error)
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -44,6 +45,25 @@ func TestADialTakesTheFirstAddressThatAccepts(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, named{name: want}, conn)
 		})
+	}
+}
+
+func TestTheFamiliesOfAddressesTakeTurns(t *testing.T) {
+	for resolved, want := range map[string]string{
+		"::1 ::2 ::3 192.0.2.1":           "::1 192.0.2.1 ::2 ::3",
+		"192.0.2.1 192.0.2.2 ::1 ::2 ::3": "192.0.2.1 ::1 192.0.2.2 ::2 ::3",
+		"192.0.2.3 192.0.2.1 192.0.2.2":   "192.0.2.3 192.0.2.1 192.0.2.2",
+		"::2 192.0.2.2 192.0.2.1 ::1 ::3": "::2 192.0.2.2 ::1 192.0.2.1 ::3",
+	} {
+		var ips []net.IPAddr
+		for text := range strings.FieldsSeq(resolved) {
+			ips = append(ips, net.IPAddr{IP: net.ParseIP(text)})
+		}
+		var came []string
+		for _, ip := range alternating(ips) {
+			came = append(came, ip.String())
+		}
+		require.Equal(t, want, strings.Join(came, " "))
 	}
 }
 
