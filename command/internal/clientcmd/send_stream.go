@@ -15,7 +15,7 @@ import (
 )
 
 // fewestStreamed is the number of lines from which a stream is worth its new connection.
-const fewestStreamed = 16
+const fewestStreamed = 3
 
 // deliveredBefore is printed in place of a position that is not known any more.
 const deliveredBefore = "delivered before"
@@ -79,6 +79,7 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) (answers []client.A
 			if stream.Send(first+uint64(i), line) != nil {
 				return // The answers end with the same error.
 			}
+			silence.Reset(s.timeout) // No answer comes before the last line, however slow the link is.
 		}
 		_ = stream.CloseSend() // Likewise.
 	})

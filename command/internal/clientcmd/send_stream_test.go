@@ -103,6 +103,18 @@ func TestLinesShareAStream(t *testing.T) {
 	}
 }
 
+func TestAFewLinesShareAStream(t *testing.T) {
+	var streams atomic.Int32
+	to := intercepted(t, func(routes http.Handler, w http.ResponseWriter, r *http.Request) {
+		streams.Add(1)
+		routes.ServeHTTP(w, r)
+	})
+	printed, err := sendLines(t, to, "a\nb\nc\nd\n") // The first line goes alone.
+	require.NoError(t, err)
+	assert.EqualValues(t, 1, streams.Load())
+	assert.Equal(t, positionsAt(t, to), printed)
+}
+
 // printing calls a function after each write.
 type printing struct {
 	strings.Builder
