@@ -156,7 +156,7 @@ func TestRetryable(t *testing.T) {
 // A message whose client is forgotten may have been delivered. Each kind of error says so.
 func TestExpiredMayBeDelivered(t *testing.T) {
 	require.True(t, client.MayBeDelivered(&client.RefusedError{
-		Code: http.StatusConflict, Status: "expired", // From a process of an earlier version.
+		Code: http.StatusConflict, Status: "expired", // It has no Outcome.
 	}))
 	require.ErrorContains(t, &client.NotDeliveredError{Sequence: 1, Status: tob.Expired},
 		"whether it was delivered is not known: look for it before you send it as a new client")
