@@ -15,8 +15,8 @@
 //	CL1 Once    a message with a client and a sequence is delivered at most once, however often and to
 //	            whichever processes it is sent
 //	CL2 Order   the messages of one client are delivered in the order of their sequences
-//	CL3 Bound   a Stream holds one buffer of at most 64 KiB and the message that is being sent; while the
-//	            process accepts no more, Send waits
+//	CL3 Bound   a Stream has a bounded number of requests, each with buffers of 64 KiB, and holds the
+//	            message that is being sent; while the process accepts no more, Send waits
 //	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
 //	CL6 Same    Clients with one Pin yield deliveries of one cluster, and so does one call of a Quorum

@@ -15,6 +15,9 @@ const (
 	// readerBytes is the budget for the readers of deliveries, and streamBytes that for streams.
 	readerBytes = 32 << 20
 	streamBytes = 16 << 20
+	// heldBytes is the budget for answers that wait for the end of their stream's body. A stream fails
+	// without that room, so wide buffers must not use it up.
+	heldBytes = 16 << 20
 )
 
 // width is a kind of wide buffers, and keeps those that are not in use.

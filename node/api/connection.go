@@ -33,9 +33,6 @@ type connection struct {
 	verified bool                 // The certificate of the client is accepted.
 	proven   bool                 // It has brought a long payload.
 	secured  atomic.Pointer[tls.Conn]
-
-	sampled   bool // A Read has brought more than the first byte.
-	lowerCase bool // The first request has spelled its header as HAProxy does. See halfDuplex.
 }
 
 type connectionKey struct{}
@@ -60,12 +57,7 @@ func (c *connection) Read(p []byte) (int, error) {
 			return 0, err
 		}
 	}
-	n, err := c.in.Read(p)
-	if !c.sampled && n > 1 {
-		header, _, _ := bytes.Cut(p[:n], []byte("\r\n\r\n"))
-		c.sampled, c.lowerCase = true, bytes.Contains(header, []byte("\nhost:"))
-	}
-	return n, err
+	return c.in.Read(p)
 }
 
 // begin reads the first byte, and shakes hands if the client wants TLS. The deadline for the header of the

@@ -13,8 +13,8 @@
 //
 //	A1 Same face      an answer says what the Node has returned
 //	A2 Bounded        a request holds a fixed amount of memory, and more only from a budget: bodyBytes,
-//	                  readerBytes, streamBytes, documentBytes or one of mostBackups; a slow client is closed
-//	                  while others wait for its share or its connection
+//	                  readerBytes, streamBytes, heldBytes, documentBytes or one of mostBackups; a slow
+//	                  client is closed while others wait for its share or its connection
 //	A3 No panic       any input is answered with a status, or ends the connection
 //	A4 No false end   an incomplete answer is broken off, and does not end like a complete one
 //	A5 In time        a broadcast is answered within the time that the request names, or 10 seconds
@@ -22,6 +22,8 @@
 //	A7 Guarded        no request is served without the configured TLS, and only the two probes without the
 //	                  configured certificate and token
 //	A8 Named          a request under /v1/ that names another cluster has no effect
+//	A9 Unchanged      a stream takes no message that arrives after its answer has begun, unless its client
+//	                  has promised to wait for the header
 //
 // Assumptions: a client with valid credentials may use every route. Without any configured, so may each
 // program that reaches the address. A browser does not broadcast for pages of other origins.

@@ -17,11 +17,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/budget"
 	"paxon/internal/envelope"
 	"paxon/tob"
 )
 
 const forwardedFor, gzipped = "X-Forwarded-For: a\r\n", "Accept-Encoding: gzip\r\n"
+
+const promise = "Paxon-Waits: header\r\n"
 
 func (p *pipes) proxiedHead(fields string) string {
 	return "POST /v1/stream HTTP/1.1\r\n" + fields + "Transfer-Encoding: chunked\r\nContent-Type: " +
@@ -38,12 +41,12 @@ func emptyMessages(first, count uint64) string {
 
 func TestAStreamMayAwaitEachAnswer(t *testing.T) {
 	for _, fields := range []string{
-		"Host: direct\r\n" + gzipped, "Host: other\r\n" + forwardedFor, "host: haproxy\r\n",
-		"host: haproxy\r\n" + forwardedFor + gzipped, "host: haproxy\r\nx-forwarded-host: a\r\n",
+		"Host: direct\r\n", "host: haproxy\r\n" + forwardedFor + gzipped,
+		"Host: go\r\nX-Forwarded-Host: a\r\nConnection: close\r\n" + gzipped,
 	} {
 		withPipes(t, func(t *testing.T, p *pipes) {
 			t.Helper()
-			conn := p.own().stall(p.proxiedHead(fields))
+			conn := p.own().stall(p.proxiedHead(fields + promise))
 			defer conn.Close()
 			require.NoError(t, conn.SetDeadline(time.Now().Add(time.Minute)))
 			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
@@ -60,11 +63,13 @@ func TestAStreamMayAwaitEachAnswer(t *testing.T) {
 	}
 }
 
-func TestAProxyInGoGetsNoEarlyAnswer(t *testing.T) {
+// A9.
+func TestOnlyThePromiseBringsAnEarlyAnswer(t *testing.T) {
 	for _, fields := range []string{
 		"Host: go\r\n" + forwardedFor + gzipped, "Host: caddy\r\nX-Forwarded-Host: a\r\n",
 		"host: traefik-then-haproxy\r\nx-forwarded-host: a\r\n" + gzipped,
-		"Host: nginx\r\nX-Forwarded-Host: a\r\nConnection: close\r\nPaxon-Waits: header\r\n",
+		"Host: plain\r\n" + gzipped, "Host: signless\r\n", "Host: closing\r\nConnection: close\r\n",
+		"Host: direct\r\nPaxon-Waits: no\r\n",
 	} {
 		withPipes(t, func(t *testing.T, p *pipes) {
 			t.Helper()
@@ -80,23 +85,57 @@ func TestAProxyInGoGetsNoEarlyAnswer(t *testing.T) {
 	}
 }
 
-func TestAFullStreamEndsBehindAProxyInGo(t *testing.T) {
-	for _, count := range []int{maxUnanswered - 1, maxUnanswered + 1} {
+// The answers to a repeated message do not merge, so each is a run.
+func TestAHeldStreamEndsWhenItsAnswersHaveNoRoom(t *testing.T) {
+	for _, c := range []struct{ room, sent, answered int }{
+		{heldBytes, maxUnanswered - 1, maxUnanswered - 1},
+		{heldBytes, maxUnanswered + 1, maxUnanswered},
+		{0, freeAnswers, freeAnswers},
+	} {
 		withPipes(t, func(t *testing.T, p *pipes) {
 			t.Helper()
-			head := p.proxiedHead("Host: go\r\n" + forwardedFor + gzipped)
-			answer := <-p.send(0, head+emptyMessages(1, uint64(count))+chunk(0)).answer
-			require.Equal(t, min(count, maxUnanswered), strings.Count(answer, "delivered"))
-			require.Equal(t, count > maxUnanswered, strings.Contains(answer, "busy: "))
+			p.handler.held = budget.New(c.room)
+			body := strings.Repeat(emptyMessages(1, 1), c.sent) + chunk(0)
+			answer := <-p.send(0, p.proxiedHead("Host: go\r\n")+body).answer
+			require.Equal(t, c.answered, strings.Count(answer, "delivered"))
+			require.Equal(t, c.sent > c.answered, strings.Contains(answer, "busy: "))
 		})
 	}
 }
 
-// A gap begins the answer while a message is half read.
-func TestNoMessageIsTakenFromAProxyInGoAfterTheAnswer(t *testing.T) {
+func TestHeldAnswersHaveABudgetOfTheirOwn(t *testing.T) {
+	for room, fits := range map[int]bool{0: false, heldBytes: true} {
+		withPipes(t, func(t *testing.T, p *pipes) {
+			t.Helper()
+			p.handler.streams = budget.New(0)
+			p.handler.held = budget.New(room)
+			parts := []string{p.proxiedHead("Host: go\r\n")}
+			for i := range uint64(2 * freeAnswers) {
+				parts = append(parts, emptyMessages(i+1, 1))
+			}
+			answer := <-p.send(50*time.Millisecond, append(parts, chunk(0))...).answer
+			require.Equal(t, fits, strings.Count(answer, "delivered") == 2*freeAnswers)
+			require.Equal(t, !fits, strings.Contains(answer, "busy: "))
+			<-time.After(time.Second) // By the clock of the bubble.
+			require.Equal(t, room, p.handler.held.Free())
+		})
+	}
+}
+
+func TestHeldAnswersCountByTheirRuns(t *testing.T) {
 	withPipes(t, func(t *testing.T, p *pipes) {
 		t.Helper()
-		head := p.proxiedHead("Host: go\r\n" + forwardedFor + gzipped)
+		const count = 2 * maxUnanswered
+		answer := <-p.send(0, p.proxiedHead("Host: direct\r\n")+emptyMessages(1, count)+chunk(0)).answer
+		require.Equal(t, count, strings.Count(answer, "delivered"))
+	})
+}
+
+// A9: a gap begins the answer while a message is half read.
+func TestAHeldStreamTakesNoMessageAfterItsAnswer(t *testing.T) {
+	withPipes(t, func(t *testing.T, p *pipes) {
+		t.Helper()
+		head := p.proxiedHead("Host: go\r\n")
 		conn := p.stall(head + emptyMessages(2, 1) + "4\r\n\x92\x01\xc4\x01\r\n")
 		<-time.After(20 * time.Second)
 		_, err := io.WriteString(conn, chunk(1))

@@ -81,6 +81,23 @@ func TestBehindNginx(t *testing.T) {
 	require.Equal(t, io.EOF, err)
 }
 
+func TestAStreamAwaitsItsAnswersBehindNginx(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second)
+	defer cancel()
+	server := httptest.NewServer(New(openNode(t)))
+	t.Cleanup(server.Close)
+	c := behindNginx(t, server.URL, "")
+	name, err := c.NewClient(ctx)
+	require.NoError(t, err)
+	s, err := c.Stream(ctx, name)
+	require.NoError(t, err)
+	defer s.Close()
+	for i := range uint64(40) {
+		sendNow(t, s, i+1, 1000)
+		requireAnswer(t, s, i+1, tob.Delivered)
+	}
+}
+
 func TestAQuietFollowerOutlastsTheTimeoutOfNginx(t *testing.T) {
 	h := New(openNode(t))
 	var asked atomic.Int64

@@ -135,7 +135,7 @@ func (p *pipes) streamHead(size int) string {
 	client, err := p.handler.node.NewClient(p.t.Context())
 	require.NoError(p.t, err)
 	return fmt.Sprintf("POST /v1/stream HTTP/1.1\r\nHost: p\r\nContent-Type: %s\r\n%s: %v\r\n"+
-		"Content-Length: %d\r\n\r\n", msgpackType, clientHeader, client, size)
+		promise+"Content-Length: %d\r\n\r\n", msgpackType, clientHeader, client, size)
 }
 
 // longHead begins a stream of one message, up to its long payload.

@@ -19,14 +19,22 @@ import (
 	"paxon/tob"
 )
 
-// maxUnanswered is how many messages of one stream may be without a written answer.
+// maxUnanswered bounds what one stream has yet to answer: messages without an outcome, plus runs of outcomes.
 const maxUnanswered = 1 << 16
 
 // Outcomes wait in memory while the client does not read. A stream holds freeAnswers runs of them, and more
-// only within streamBytes. Each takes answerBytes, with the slack of its slice.
+// only within streamBytes or heldBytes. Each takes answerBytes, with the slack of its slice.
 const freeAnswers, answerBytes = 64, 80
 
-// stream is a request that is answered while its body is still being read.
+var errHeld = refusal(http.StatusServiceUnavailable, "busy", "the answers wait for the end of the body, "+
+	"and have no more room: send the unanswered messages in shorter streams, or with %s: header", waitsHeader)
+
+// stream is a request with many messages, and an answer for each.
+//
+// A proxy that is built on net/http drops a part of the body when the answer begins, and passes the rest on.
+// The parts of two messages then look like one. Nothing in a request shows whether it has passed such a
+// proxy. So the answer begins at once only if the client has promised to wait for it: see waitsHeader. Every
+// other stream is held: its answer begins when no more of its body is taken.
 type stream struct {
 	node    *node.Node
 	client  tob.Client
@@ -34,19 +42,19 @@ type stream struct {
 	spare   *budget.Budget // For wide buffers, and what else makes a stream fast.
 	pace    *budget.Pace
 	latency prometheus.Observer
-	half    bool // Bytes that arrive after the answer has begun may have holes. See halfDuplex.
+	held    bool
 
 	count uint64 // How many messages were read. It belongs to the reader.
 
-	mu         sync.Mutex
-	changed    sync.Cond
-	unanswered int // How many messages were read and have no written answer.
-	answers    []answered
-	writing    int          // How many runs of answers are being written.
-	kept       budget.Share // For both, beyond freeAnswers.
-	gap        error        // Why the process has given up messages, nil if it has not.
-	end        error        // Why reading has ended: io.EOF at the end of the body. Nil before.
-	stopped    bool         // No more is written.
+	mu      sync.Mutex
+	changed sync.Cond
+	pending int // How many messages were read and have no outcome.
+	answers []answered
+	writing int          // How many runs of answers are being written.
+	kept    budget.Share // For both, beyond freeAnswers.
+	gap     error        // Why the process has given up messages, nil if it has not.
+	end     error        // Why reading has ended: io.EOF at the end of the body. Nil before.
+	stopped bool         // No more is written.
 }
 
 // answered is the outcome of count messages, from a sequence on. See tob.Outcome.After.
@@ -81,7 +89,11 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	}
 	s := &stream{
 		node: h.node, client: client, bodies: h.bodies, spare: h.streams, pace: paceOf(r),
-		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes), half: halfDuplex(r),
+		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes),
+		held: r.Header.Get(waitsHeader) != "header",
+	}
+	if s.held {
+		s.kept = h.held.Share(0) // It never waits for room, so it need not reserve any.
 	}
 	s.kept.Pace = s.pace
 	defer s.kept.Release()
@@ -97,7 +109,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	// on the next request of the connection: golang/go#68560.
 	w.Header().Set("Connection", "close")
 	w.Header().Set(bufferingHeader, "no")
-	if s.half || r.Close && r.ContentLength > 0 { // nginx asks like this, and sends no more after an answer.
+	if s.held {
 		s.awaitBody()
 	}
 	w.WriteHeader(http.StatusOK)
@@ -133,25 +145,28 @@ func (s *stream) watch(ctx context.Context) {
 	}
 }
 
-// awaitBody waits until the body is read, or no more of it can be read before answers are written.
+// awaitBody waits until no more of the body is taken.
 func (s *stream) awaitBody() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.end == nil && !s.stopped && (s.half || !s.full()) {
+	for s.end == nil && !s.stopped {
 		s.changed.Wait()
 	}
 }
 
-func (s *stream) full() bool { return s.unanswered >= maxUnanswered || !s.keeps() }
+// unanswered is what maxUnanswered bounds. The caller holds the lock, as for full.
+func (s *stream) unanswered() int { return s.pending + len(s.answers) }
+
+func (s *stream) full() bool { return s.unanswered() >= maxUnanswered || !s.keeps() }
 
 // await waits until more messages may be read, and returns how many. That is 0 if reading must end.
 func (s *stream) await() (room int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.full() && !s.stopped {
-		s.changed.Broadcast() // For awaitBody.
-		if s.half {
-			s.end = errHalfDuplex
+		if s.held && s.pending == 0 { // Only writing could make room.
+			s.end = errHeld
+			s.changed.Broadcast()
 			return 0
 		}
 		s.changed.Wait()
@@ -159,13 +174,20 @@ func (s *stream) await() (room int) {
 	if s.stopped {
 		return 0
 	}
-	return maxUnanswered - s.unanswered
+	return maxUnanswered - s.unanswered()
 }
 
 // keeps reports whether the unwritten answers have room. The caller holds the lock.
 func (s *stream) keeps() bool {
 	runs := min(len(s.answers)+s.writing, maxUnanswered)
-	return runs <= freeAnswers || s.kept.TryGrow(runs*answerBytes)
+	if runs <= freeAnswers {
+		return true
+	}
+	if s.held {
+		// After a failure, the budget closes the holders that do not read their answers.
+		return s.kept.Borrow(runs * answerBytes)
+	}
+	return s.kept.TryGrow(runs * answerBytes)
 }
 
 // finish ends reading. After the end of the body all messages are still answered. After any other error the
@@ -191,11 +213,12 @@ func (s *stream) answer(a answered) {
 		}
 		return
 	}
+	s.pending -= a.count
 	if last := len(s.answers) - 1; last >= 0 && s.answers[last].continues(a) {
 		s.answers[last].count += a.count
-		return
+	} else {
+		s.answers = append(s.answers, a)
 	}
-	s.answers = append(s.answers, a)
 	s.changed.Broadcast()
 }
 
@@ -211,7 +234,7 @@ func (s *stream) stop() {
 func (s *stream) spoiled() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.half && s.stopped
+	return s.held && s.stopped
 }
 
 // write writes answers until all are written or the stream is stopped. It returns whether the answer is
@@ -247,7 +270,7 @@ func (s *stream) write(w io.Writer, flush func() error) bool {
 // writeEnd tells the client why the stream has failed, if it has. Its result is that of write.
 func (s *stream) writeEnd(w io.Writer, flush func() error) bool {
 	s.mu.Lock()
-	end, unanswered, given := cmp.Or(s.gap, s.end), s.unanswered, s.gap != nil
+	end, unanswered, given := cmp.Or(s.gap, s.end), s.unanswered(), s.gap != nil
 	s.mu.Unlock()
 	if end == nil || !given && !slices.Contains([]string{"malformed", "busy"}, problemOf(end).status) {
 		return end == io.EOF && unanswered == 0 //nolint:errorlint // As in finish.
@@ -264,13 +287,10 @@ func (s *stream) take(empty []answered) (answers []answered) {
 		s.kept.Release()
 		s.changed.Broadcast()
 	}
-	for len(s.answers) == 0 && !s.stopped && (s.end == nil || s.unanswered > 0) {
+	for len(s.answers) == 0 && !s.stopped && (s.end == nil || s.pending > 0) {
 		s.changed.Wait()
 	}
 	answers, s.answers, s.writing = s.answers, empty, len(s.answers)
-	for _, a := range answers {
-		s.unanswered -= a.count
-	}
 	s.changed.Broadcast()
 	return answers
 }

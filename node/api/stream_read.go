@@ -79,10 +79,10 @@ func consecutive(b []byte, most, limit int) (first uint64, count, length int) {
 	return first, count, length
 }
 
-// expect counts so many messages as unanswered, and returns the function that takes their outcomes.
+// expect counts so many messages as pending, and returns the function that takes their outcomes.
 func (s *stream) expect(first uint64, count int) tob.Done {
 	s.mu.Lock()
-	s.unanswered += count
+	s.pending += count
 	s.mu.Unlock()
 	before, begun := s.count, time.Now()
 	s.count += uint64(count)

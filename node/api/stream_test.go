@@ -37,6 +37,7 @@ func openStream(t testing.TB, url, client string, body io.Reader) io.ReadCloser 
 	r, err := http.NewRequestWithContext(context.Background(), http.MethodPost, url+"/v1/stream", body)
 	require.NoError(t, err)
 	r.Header.Set("Paxon-Client", client)
+	r.Header.Set("Paxon-Waits", "header")
 	r.Header.Set("Content-Type", "application/msgpack")
 	response, err := http.DefaultClient.Do(r)
 	require.NoError(t, err)
