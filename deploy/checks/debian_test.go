@@ -11,11 +11,14 @@ import (
 )
 
 // maintain runs a script of the package below a root, as the present user.
-func maintain(t *testing.T, root, script, action string) {
+func maintain(t *testing.T, root, script string, args ...string) {
 	t.Helper()
+	shared := filepath.Join(root, "usr", "share", "paxon")
+	require.NoError(t, os.MkdirAll(shared, 0o700))
+	require.NoError(t, os.WriteFile(shared+"/kv.yaml", []byte(read(t, "../etc/kv.yaml")), 0o600))
 	text := strings.NewReplacer(" /var/", " ./var/", " /etc/", " ./etc/", " /run/", " ./run/",
-		"adduser ", ": ", "-o paxon -g paxon", "").Replace(read(t, "../debian/"+script))
-	sh := exec.CommandContext(t.Context(), "sh", "-c", text, script, action)
+		" /usr/", " ./usr/", "adduser ", ": ", "-o paxon -g paxon", "").Replace(read(t, "../debian/"+script))
+	sh := exec.CommandContext(t.Context(), "sh", append([]string{"-c", text, script}, args...)...)
 	sh.Dir = root
 	out, err := sh.CombinedOutput()
 	require.NoError(t, err, "%s", out)
@@ -33,6 +36,24 @@ func TestThePackageMakesOnlyMissingDirectories(t *testing.T) {
 			require.NoError(t, os.Chmod(dir, 0o750))
 		}
 	}
+}
+
+// The shipped file has named another engine before.
+func TestAnUpgradeKeepsTheEngineOfTheStore(t *testing.T) {
+	root := t.TempDir()
+	file := filepath.Join(root, "etc", "paxon", "kv.yaml")
+	maintain(t, root, "postinst", "configure")
+	require.Contains(t, read(t, file), "\nengine: ordered\n")
+
+	const old = "#engine: registers\n"
+	require.NoError(t, os.WriteFile(file, []byte(old), 0o600))
+	maintain(t, root, "postrm", "upgrade")
+	maintain(t, root, "postinst", "configure", "0.1.0")
+	maintain(t, root, "postinst", "configure")
+	require.Equal(t, old, read(t, file))
+
+	maintain(t, root, "postrm", "purge")
+	require.NoDirExists(t, filepath.Dir(file))
 }
 
 func TestOnlyAPurgeDisablesTheUnits(t *testing.T) {

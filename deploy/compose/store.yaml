@@ -20,7 +20,7 @@ x-cluster: &cluster
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_REDIS: ":6379"
   PAXON_METRICS: ":7201"
-  PAXON_ENGINE: registers # Or ordered, for transactions over several keys. Only a restore changes it.
+  PAXON_ENGINE: ordered # Or registers, which has no leader. Only a restore changes the engine of a store.
 
 # The ports have no authentication and no TLS, so only this machine reaches them.
 services:

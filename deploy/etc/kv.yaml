@@ -30,8 +30,9 @@ redis: 127.0.0.1:6379
 # HTTP for /metrics, the probes and "paxon status".
 #metrics: 127.0.0.1:7211
 
-# registers, or ordered for transactions over several keys. The same at all processes.
-#engine: registers
+# The same at all processes, and only a restore changes it. With ordered, commands on several keys are atomic.
+# The engine registers has no leader, and refuses such commands. A file without this key has registers.
+engine: ordered
 
 # true for a process that "paxon kv members add" adds to a cluster.
 #join: false

@@ -48,8 +48,13 @@ func manual(t *testing.T) formula {
 
 // live is that of a process with the default limits and with TLS.
 func (f formula) live(processes, connections int) int {
+	return f.liveWith(processes, connections, node.Config{}.Effective().Limits.PayloadBytes)
+}
+
+// liveWith is live with another payloadBytes.
+func (f formula) liveWith(processes, connections, payloadBytes int) int {
 	l := node.Config{}.Effective().Limits
-	log := f.base + (processes+2)*l.PendingBytes + l.Ahead*max(l.BatchBytes, l.PayloadBytes)
+	log := f.base + (processes+2)*l.PendingBytes + l.Ahead*max(l.BatchBytes, payloadBytes)
 	return log + l.Clients*f.client + connections*f.secure + f.budgets
 }
 

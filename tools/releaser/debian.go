@@ -21,7 +21,7 @@ func packaged(release tree) map[string]string {
 		"DEBIAN/prerm":                            "deploy/debian/prerm",
 		"DEBIAN/postrm":                           "deploy/debian/postrm",
 		"etc/paxon/node.yaml":                     "deploy/etc/node.yaml",
-		"etc/paxon/kv.yaml":                       "deploy/etc/kv.yaml",
+		"usr/share/paxon/kv.yaml":                 "deploy/etc/kv.yaml",
 		"usr/lib/systemd/system/paxon.service":    "deploy/systemd/paxon.service",
 		"usr/lib/systemd/system/paxon-kv.service": "deploy/systemd/paxon-kv.service",
 		"usr/share/lintian/overrides/paxon":       "deploy/debian/lintian-overrides",
@@ -101,7 +101,7 @@ func (r *release) content(architecture string) (tree, error) {
 	if licence := r.files.licence(); licence != "" {
 		content["usr/share/doc/paxon/copyright"] = file{mode: 0o644, text: r.files[licence].text}
 	}
-	content["DEBIAN/conffiles"] = file{mode: 0o644, text: "/etc/paxon/kv.yaml\n/etc/paxon/node.yaml\n"}
+	content["DEBIAN/conffiles"] = file{mode: 0o644, text: "/etc/paxon/node.yaml\n"} // For kv.yaml see postinst.
 	content["DEBIAN/control"] = file{mode: 0o644, text: fmt.Sprintf(`Package: paxon
 Version: %s
 Architecture: %s
