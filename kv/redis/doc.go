@@ -18,8 +18,8 @@
 //	               the answer to EXEC may also have a short answer or an error for each command
 //	KR5 No panic   no bytes from a client end the process
 //	KR6 Farewell   Close waits until commands in flight have ended and are answered
-//	KR7 Whole      a transaction takes effect as one change, or not at all; with a kv.Transactor so
-//	               does each command on several keys
+//	KR7 Whole      a transaction takes effect as one change, or not at all; so does each command on
+//	               several keys, or it is refused, unless Config.SplitCommands is set
 //	KR8 Closed     with Config.Password, a client that has not given it reaches no key and no other client
 //	KR9 Shared     all connections together hold the memory that Limits states, and a fixed amount each;
 //	               a short command never waits for memory; a long one waits within Config.Timeout, and is
@@ -93,17 +93,19 @@ package redis
 //
 // # Departures from Redis
 //
-//   - FLUSHALL, KEYS and DBSIZE are not atomic. Without a kv.Transactor, neither are MGET, MSET, DEL and
-//     EXISTS. A client may then see a part of an MSET. If an MSET fails, a part of it may be done.
+//   - FLUSHALL, KEYS and DBSIZE are not atomic. Without a kv.Transactor, MGET, MSET, DEL, UNLINK, EXISTS
+//     and TOUCH refuse a second key. With Config.SplitCommands they take each key by itself. A client may
+//     then see a part of an MSET. If an MSET fails, a part of it may be done.
 //   - Times of day (EXPIREAT, EXAT, EXPIRETIME) go by the clock of the process that gets the command. It
 //     turns them into durations, and package kv says how items expire. A change that keeps a TTL writes what
 //     remains of it by the clock of that process. A longer TTL is cut to kv.MaxTTL.
-//   - There is one database, 0, and its values are strings, hashes and sorted sets.
-//   - Without a kv.Transactor, the members of a large sorted set are spread over registers (sorted_set.go).
+//   - There is one database, 0, and its values are strings, hashes and sorted sets. After a refused SELECT,
+//     a connection refuses commands on keys until SELECT 0 or RESET. Within MULTI, SELECT is refused at once.
+//   - With Config.SplitCommands, the members of a large sorted set are spread over registers (sorted_set.go).
 //     Each changes by itself, and a range of them is no snapshot. While the key is being deleted, a read may
 //     return members that were deleted before.
-//   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as unchanged,
-//     unless a kv.Transactor still has the version of the deletion.
+//   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as changed
+//     only if this process has seen it exist (kv.Observer), or a kv.Transactor still has its version.
 //   - CLIENT TRACKING tells a client to forget each answer at once. Another process may change the key, and
 //     this one learns of it late.
 //   - An argument that is too long is answered by an error, and the connection continues.
