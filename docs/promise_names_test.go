@@ -120,7 +120,7 @@ func TestTheNamesInTheManualOfTheLastReleaseExist(t *testing.T) {
 	tree := builds.ReleasedTree(t)
 	then, now := declaredIn(t, tree), declaredIn(t, "..")
 	promised := slices.DeleteFunc(shownIn(t, tree), func(name string) bool { return !then[name] })
-	require.Subset(t, promised, []string{"node.Open", "tob.Position", "Config.RetainBytes", "Replica.Backup"})
+	require.Subset(t, promised, []string{"node.Open", "tob.Position", "Config.Peers", "Replica.Backup"})
 
 	steps := fileText(t, "../CHANGELOG.md")
 	for _, name := range promised {
