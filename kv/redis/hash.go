@@ -1,7 +1,7 @@
 package redis
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/binary"
 	"slices"
 	"strconv"
@@ -9,141 +9,71 @@ import (
 	"paxon/kv"
 )
 
-// A hash is the value of one register, so each change writes all of it. Its data has the fields in the
-// order in which they were set: for each the name and the value, each after its length as a varint.
-
-// field is one of a hash.
-type field struct {
-	name, value []byte
-	gone        bool
-}
-
-// hash is the value of a key that a command works on.
+// hash is a hash that a command changes: the stored fields, and those that the command has named.
 type hash struct {
-	fields []field
-	places map[string]int // By name, after some searches.
-	found  int            // Searches so far.
+	stored fields
+	named  []*field
+	byName map[string]*field // The last one of named with each name.
+	longer int               // A bound of the bytes that the command has added.
 }
 
-// openHash reads a hash. It shares the memory of data.
-func openHash(data []byte) *hash {
-	h := &hash{fields: make([]field, 0, countFields(data)+1)}
-	for len(data) > 0 {
-		var f field
-		f.name, data = cutBytes(data)
-		f.value, data = cutBytes(data)
-		h.fields = append(h.fields, f)
+// openHash shares the memory of data.
+func openHash(data []byte) *hash { return &hash{stored: openFields(data, nil)} }
+
+// find returns the field with a name, which need not exist. It searches the stored fields once for each name.
+func (h *hash) find(name []byte) *field {
+	if f := h.byName[string(name)]; f != nil {
+		return f
 	}
-	return h
+	return h.add(h.stored.find(name))
 }
 
-func countFields(data []byte) (n int) {
-	for ; len(data) > 0; n++ {
-		_, data = cutBytes(data)
-		_, data = cutBytes(data)
+func (h *hash) add(f field) *field {
+	if h.byName == nil {
+		h.byName = map[string]*field{}
 	}
-	return n
+	h.byName[string(f.name)] = &f
+	h.named = append(h.named, &f)
+	return &f
 }
 
-// perField is the memory that a read takes for a field of a hash, or a member of a sorted set.
-const perField = 160
-
-// openBytes returns the memory that a read of a hash or a sorted set takes, or 0 for a short one.
-func openBytes(v kv.Value) int {
-	data := v.Data
-	if len(data) <= ownAnswer/2 {
-		return 0
-	}
-	if v.Type == kv.SortedSet {
-		data = data[8:]
-	}
-	return len(data) + perField*countFields(data)
-}
-
-// cutBytes reads bytes that appendBytes wrote. If they are damaged, it returns what is there.
-func cutBytes(data []byte) (b, rest []byte) {
-	n, size := binary.Uvarint(data)
-	if size <= 0 {
-		return nil, nil
-	}
-	data = data[size:]
-	n = min(n, uint64(len(data)))
-	return data[:n:n], data[n:]
-}
-
-func appendBytes(data, b []byte) []byte {
-	return append(binary.AppendUvarint(data, uint64(len(b))), b...)
-}
-
-// data encodes the hash.
-func (h *hash) data() []byte {
-	size := 0
-	for _, f := range h.fields {
-		size += len(f.name) + len(f.value) + 2*binary.MaxVarintLen32
-	}
-	data := make([]byte, 0, size)
-	for _, f := range h.fields {
-		if !f.gone {
-			data = appendBytes(appendBytes(data, f.name), f.value)
-		}
-	}
-	return data
-}
-
-// searches is how often a hash is searched from its beginning, before it gets an index.
-const searches = 16
-
-// find returns the place of a field, or -1.
-func (h *hash) find(name []byte) int {
-	if h.places == nil {
-		if h.found++; h.found <= searches {
-			return slices.IndexFunc(h.fields, func(f field) bool {
-				return !f.gone && bytes.Equal(f.name, name)
-			})
-		}
-		h.places = make(map[string]int, len(h.fields))
-		for i, f := range h.fields {
-			if !f.gone {
-				h.places[string(f.name)] = i
-			}
-		}
-	}
-	if i, is := h.places[string(name)]; is {
-		return i
-	}
-	return -1
-}
-
-// get returns the value of a field, or nil.
-func (h *hash) get(name []byte) []byte {
-	if i := h.find(name); i >= 0 {
-		return h.fields[i].value
-	}
-	return nil
-}
-
-// set sets a field, and reports whether it is new.
+// set sets a field, and reports whether it is new. A new field goes to the end.
 func (h *hash) set(name, value []byte) bool {
-	if i := h.find(name); i >= 0 {
-		h.fields[i].value = value
-		return false
+	f := h.find(name)
+	isNew := !f.exists
+	if isNew && (f.from < f.to || f != h.named[len(h.named)-1]) {
+		f = h.add(h.stored.missing(name))
 	}
-	if h.places != nil {
-		h.places[string(name)] = len(h.fields)
-	}
-	h.fields = append(h.fields, field{name: name, value: value})
-	return true
+	f.value = value
+	f.exists = true
+	h.longer += len(name) + len(value) + 2*binary.MaxVarintLen32
+	return isNew
 }
 
 // remove removes a field, and reports whether it was there.
 func (h *hash) remove(name []byte) bool {
-	i := h.find(name)
-	if i < 0 {
-		return false
+	f := h.find(name)
+	was := f.exists
+	f.exists = false
+	return was
+}
+
+// encode returns a head and the data of the hash, in new memory. It copies the stored bytes between the named
+// fields.
+func (h *hash) encode(head []byte) []byte {
+	stored := h.stored.data
+	data := make([]byte, 0, len(head)+len(stored)+h.longer)
+	data = append(data, head...)
+	slices.SortStableFunc(h.named, func(a, b *field) int { return cmp.Compare(a.from, b.from) })
+	copied := 0
+	for _, f := range h.named {
+		data = append(data, stored[copied:f.from]...)
+		copied = f.to
+		if f.exists {
+			data = appendBytes(appendBytes(data, f.name), f.value)
+		}
 	}
-	h.fields[i].gone = true
-	delete(h.places, string(name))
-	return true
+	return append(data, stored[copied:]...)
 }
 
 // changeHash applies f to the hash at the call's key. Its result is that of f, or an error that says why
@@ -152,7 +82,7 @@ func (c *call) changeHash(f func(*hash) any, then func(kv.Item, any) error) erro
 	return c.change(func(cur current) (edit, any) {
 		h := openHash(cur.value.Data)
 		result := f(h)
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), result
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.encode(nil)}), result
 	}, then)
 }
 
@@ -179,11 +109,11 @@ func (c *call) hset() error {
 func (c *call) hsetNX() error {
 	return c.change(func(cur current) (edit, any) {
 		h := openHash(cur.value.Data)
-		if h.find(c.args[1]) >= 0 {
+		if h.find(c.args[1]).exists {
 			return edit{}, false
 		}
 		h.set(c.args[1], c.args[2])
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), true
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.encode(nil)}), true
 	}, c.whether)
 }
 
@@ -197,13 +127,14 @@ func (c *call) hdel() error {
 				n++
 			}
 		}
-		switch {
-		case n == 0:
+		if n == 0 {
 			return edit{}, n
-		case int(n) == len(h.fields):
+		}
+		data := h.encode(nil)
+		if len(data) == 0 {
 			return edit{kind: remove}, n
 		}
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), n
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: data}), n
 	}, c.number)
 }
 
@@ -214,9 +145,9 @@ func (c *call) hincrBy() error {
 	}
 	return c.changeHash(func(h *hash) any {
 		var old int64
-		if i := h.find(c.args[1]); i >= 0 {
+		if f := h.find(c.args[1]); f.exists {
 			var ok bool
-			if old, ok = parseInt(h.fields[i].value); !ok {
+			if old, ok = parseInt(f.value); !ok {
 				return errHashInteger
 			}
 		}
@@ -239,9 +170,9 @@ func (c *call) hincrByFloat() error {
 	}
 	return c.changeHash(func(h *hash) any {
 		old := newFloat()
-		if i := h.find(c.args[1]); i >= 0 {
+		if f := h.find(c.args[1]); f.exists {
 			var ok bool
-			if old, ok = parseFloat(h.fields[i].value); !ok {
+			if old, ok = parseFloat(f.value); !ok {
 				return errHashFloat
 			}
 		}

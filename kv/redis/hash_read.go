@@ -1,80 +1,119 @@
 package redis
 
+// perField is the memory that a read takes for a field of a hash, or a member of a sorted set, that it holds.
+const perField = 160
+
+// readCollection is read for a hash or a sorted set. It also passes the index of the data.
+func (c *call) readCollection(then func(data []byte, x *index) error) error {
+	return c.read(func(cur current) error {
+		data := cur.value.Data
+		if err := c.needsBeside(data, 0); err != nil {
+			return err
+		}
+		x := c.server.indexes.of(c.key, data)
+		defer c.server.indexes.keep(c.key, data, x)
+		return then(data, x)
+	})
+}
+
+// needsBeside borrows the memory for the data of a hash or a sorted set, and for more bytes. Short data needs
+// none.
+func (c *call) needsBeside(data []byte, more int) error {
+	if len(data) <= ownAnswer/2 {
+		return nil
+	}
+	return c.needs(len(data) + more)
+}
+
+// needsSearches borrows the memory to search for some names. Several may make a table of their own.
+func (c *call) needsSearches(f fields, names [][]byte) error {
+	if len(names) == 1 {
+		return nil
+	}
+	return c.needsBeside(f.data, len(f.data))
+}
+
 // readHash reads the hash at the call's key.
-func (c *call) readHash(then func(*hash) error) error {
-	return c.read(func(cur current) error { return then(openHash(cur.value.Data)) })
+func (c *call) readHash(then func(fields) error) error {
+	return c.readCollection(func(data []byte, x *index) error { return then(openFields(data, x)) })
 }
 
 func (c *call) hget() error {
-	return c.readHash(func(h *hash) error { return c.found(h, c.args[1]) })
+	return c.readHash(func(h fields) error { return c.found(h.find(c.args[1])) })
 }
 
 // found answers the value of a field, or null.
-func (c *client) found(h *hash, name []byte) error {
-	if i := h.find(name); i >= 0 {
-		return c.bulk(h.fields[i].value)
+func (c *client) found(f field) error {
+	if f.exists {
+		return c.bulk(f.value)
 	}
 	return c.null()
 }
 
 // hmget adds up the values first, because a short request may name a long one many times.
 func (c *call) hmget() error {
-	return c.readHash(func(h *hash) error {
+	return c.readHash(func(h fields) error {
+		names := c.args[1:]
+		if err := c.needsSearches(h, names); err != nil {
+			return err
+		}
+		all := make([]field, len(names))
 		size := 0
-		for _, name := range c.args[1:] {
-			if size += len(h.get(name)); !c.fits(size) {
+		for i, name := range names {
+			all[i] = h.find(name)
+			if size += len(all[i].value); !c.fits(size) {
 				return nil
 			}
 		}
-		c.array(len(c.args) - 1)
-		for _, name := range c.args[1:] {
-			_ = c.found(h, name)
+		c.array(len(all))
+		for _, f := range all {
+			_ = c.found(f)
 		}
 		return nil
 	})
 }
 
 func (c *call) hgetAll() error {
-	return c.readHash(func(h *hash) error {
-		c.mapping(len(h.fields))
-		for _, f := range h.fields {
-			_ = c.bulk(f.name)
-			_ = c.bulk(f.value)
+	return c.readHash(func(h fields) error {
+		c.mapping(h.len())
+		for name, value := range h.all {
+			_ = c.bulk(name)
+			_ = c.bulk(value)
 		}
 		return nil
 	})
 }
 
 func (c *call) hkeys() error {
-	return c.readHash(func(h *hash) error {
-		c.array(len(h.fields))
-		for _, f := range h.fields {
-			_ = c.bulk(f.name)
+	return c.readHash(func(h fields) error {
+		c.array(h.len())
+		for name := range h.all {
+			_ = c.bulk(name)
 		}
 		return nil
 	})
 }
 
 func (c *call) hvals() error {
-	return c.readHash(func(h *hash) error {
-		c.array(len(h.fields))
-		for _, f := range h.fields {
-			_ = c.bulk(f.value)
+	return c.readHash(func(h fields) error {
+		c.array(h.len())
+		for _, value := range h.all {
+			_ = c.bulk(value)
 		}
 		return nil
 	})
 }
 
 func (c *call) hlen() error {
-	return c.readHash(func(h *hash) error { return c.integer(int64(len(h.fields))) })
+	return c.readHash(func(h fields) error { return c.integer(int64(h.len())) })
 }
 
 func (c *call) hexists() error {
-	return c.readHash(func(h *hash) error { return c.boolean(h.find(c.args[1]) >= 0) })
+	return c.readHash(func(h fields) error { return c.boolean(h.find(c.args[1]).exists) })
 }
 
 func (c *call) hstrlen() error {
-	return c.readHash(func(h *hash) error { return c.integer(int64(len(h.get(c.args[1])))) })
+	return c.readHash(func(h fields) error { return c.integer(int64(len(h.find(c.args[1]).value))) })
 }
 
 // hscan answers all fields at once, as Redis does for a small hash.
@@ -82,10 +121,13 @@ func (c *call) hscan() error {
 	if _, ok := parseCursor(c.args[1]); !ok {
 		return errCursor
 	}
-	return c.readHash(func(h *hash) error {
+	return c.readHash(func(h fields) error {
+		if err := c.needsBeside(h.data, perField*h.len()); err != nil {
+			return err
+		}
 		var all [][]byte
-		for _, f := range h.fields {
-			all = append(all, f.name, f.value)
+		for name, value := range h.all {
+			all = append(all, name, value)
 		}
 		return c.scanned(all)
 	})

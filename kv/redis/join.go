@@ -41,18 +41,18 @@ func (j *Joiner) Joined() iter.Seq2[string, kv.Item] {
 		for _, key := range slices.Sorted(maps.Keys(j.sets)) {
 			item := j.sets[key]
 			cur, _ := look(item) // Takes has decoded it.
-			s := openSortedSet(cur)
+			s := openSortedSet(cur.value.Data, nil)
+			members := &hash{stored: s.members}
 			for part := range spread {
-				for _, f := range openHash(j.parts[partKey(s.spread, part)]).fields {
-					if _, is := decodeScore(f.value); is {
-						s.members.set(f.name, f.value)
+				for name, value := range openFields(j.parts[partKey(s.spread, part)], nil).all {
+					if _, is := decodeScore(value); is {
+						members.set(name, value)
 					} else {
-						s.members.remove(f.name)
+						members.remove(name)
 					}
 				}
 			}
-			s.spread = 0
-			v := s.value()
+			v := sortedSetValue(0, members)
 			if item.Value = v.Encode(); len(v.Data) > binary.Size(s.spread) && !yield(key, item) {
 				return
 			}

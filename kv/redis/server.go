@@ -40,6 +40,7 @@ type Server struct {
 	counts  counts
 	memory  memories
 	buffers buffers
+	indexes indexes
 	crowd   budget.Crowd
 	turn    chan struct{} // Of one element: see giveWay.
 

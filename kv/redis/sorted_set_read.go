@@ -6,19 +6,29 @@ import (
 	"strings"
 )
 
-// readScores reads the scores of some members, NaN for one that there is not.
-func (c *call) readScores(members [][]byte, then func([]float64) error) error {
-	return c.read(func(cur current) error {
-		s := openSortedSet(cur)
+// readSortedSet reads the sorted set at the call's key.
+func (c *call) readSortedSet(then func(sortedSet) error) error {
+	return c.readCollection(func(data []byte, x *index) error {
+		s := openSortedSet(data, x)
 		if s.spread != 0 && c.steps != nil {
 			return errSpread
 		}
+		return then(s)
+	})
+}
+
+// readScores reads the scores of some members, NaN for one that there is not.
+func (c *call) readScores(members [][]byte, then func([]float64) error) error {
+	return c.readSortedSet(func(s sortedSet) error {
+		if err := c.needsSearches(s.members, members); err != nil {
+			return err
+		}
 		scores := make([]float64, len(members))
-		look := func(i int, in ...*hash) {
+		look := func(i int, in ...fields) {
 			scores[i] = math.NaN()
 			for _, h := range in {
-				if h.find(members[i]) >= 0 {
-					if score, is := h.score(members[i]); is {
+				if f := h.find(members[i]); f.exists {
+					if score, is := decodeScore(f.value); is {
 						scores[i] = score
 					}
 					return
@@ -38,73 +48,85 @@ func (c *call) readScores(members [][]byte, then func([]float64) error) error {
 			end := one.beginRead(partKey(s.spread, partOf(members[i])))
 			return func() error {
 				cur, err := end()
-				look(i, openHash(cur.value.Data), s.members)
+				look(i, openFields(cur.value.Data, nil), s.members)
 				return err
 			}
 		}, func() error { return then(scores) })
 	})
 }
 
-// readMembers reads all members that fit, in no order. Those of a spread set are not read at one
-// time: another client may see a change of one member, and this one a later change of another.
-func (c *call) readMembers(fits func(scored) bool, then func([]scored) error) error {
-	return c.read(func(cur current) error {
-		s := openSortedSet(cur)
-		if s.spread != 0 && c.steps != nil {
-			return errSpread
-		}
-		var all []scored
-		size, limit := 0, c.server.config.Limits.Answer
-		add := func(h *hash, above map[string]bool) {
-			for _, f := range h.fields {
-				score, is := decodeScore(f.value)
-				if is && fits(scored{f.name, score}) && !above[string(f.name)] {
-					all = append(all, scored{f.name, score})
-					size += len(f.name)
-				}
-			}
-		}
-		if s.spread == 0 {
-			add(s.members, nil)
-			return then(all)
-		}
-		above := map[string]bool{}
-		for _, f := range s.members.fields {
-			above[string(f.name)] = false
-		}
-		if err := c.needsParts(s, spread); err != nil {
-			return err
-		}
-		inFlight := c.room.work
-		return c.now(spread, func(one *call, i int) func() error {
-			end := one.beginRead(partKey(s.spread, i))
-			return func() error {
-				cur, err := end()
-				if err != nil {
-					return err
-				}
-				part, before := openHash(cur.value.Data), len(all)
-				for _, f := range part.fields {
-					if _, both := above[string(f.name)]; both {
-						above[string(f.name)] = true
-					}
-				}
-				if add(part, nil); size > limit {
-					return errAnswer(limit)
-				}
-				if len(all) > before { // A member keeps the memory of its part.
-					inFlight += len(cur.value.Data)
-				}
-				return c.needs(inFlight + perField*len(all))
-			}
-		}, func() error {
-			add(s.members, above)
-			return then(all)
-		})
-	})
+// readMembers reads the sorted set at the call's key into a selection.
+func (c *call) readMembers(into *selection, then func() error) error {
+	return c.readSortedSet(func(s sortedSet) error { return c.selectMembers(s, into, then) })
 }
 
-func anyMember(scored) bool { return true }
+// selectMembers adds all members of a set to a selection.
+func (c *call) selectMembers(s sortedSet, into *selection, then func() error) error {
+	if s.spread != 0 {
+		return c.selectSpread(s, into, then)
+	}
+	held := 2 * into.most
+	if held > len(s.members.data)/perField { // Counting the members is worth its time.
+		held = min(held, s.members.len())
+	}
+	if err := c.needsBeside(s.members.data, perField*held); err != nil {
+		return err
+	}
+	for name, value := range s.members.all {
+		if score, is := decodeScore(value); is {
+			into.add(scored{name, score})
+		}
+	}
+	return then()
+}
+
+// selectSpread is selectMembers for a spread set. Its members are not read at one time: another client may
+// see a change of one member, and this one a later change of another.
+func (c *call) selectSpread(s sortedSet, into *selection, then func() error) error {
+	if err := c.needsBeside(s.members.data, perField*s.members.len()); err != nil {
+		return err
+	}
+	if err := c.needsParts(s, spread); err != nil {
+		return err
+	}
+	below := map[string][]byte{} // The members of the first register that no part has.
+	for name, value := range s.members.all {
+		below[string(name)] = value
+	}
+	size, limit := 0, c.server.config.Limits.Answer
+	add := func(name, value []byte) {
+		if score, is := decodeScore(value); is && into.add(scored{name, score}) {
+			size += len(name)
+		}
+	}
+	inFlight := c.room.work
+	return c.now(spread, func(one *call, i int) func() error {
+		end := one.beginRead(partKey(s.spread, i))
+		return func() error {
+			cur, err := end()
+			if err != nil {
+				return err
+			}
+			before := size
+			for name, value := range openFields(cur.value.Data, nil).all {
+				delete(below, string(name))
+				add(name, value)
+			}
+			if size > limit {
+				return errAnswer(limit)
+			}
+			if size > before { // A member keeps the memory of its part.
+				inFlight += len(cur.value.Data)
+			}
+			return c.needs(inFlight + perField*len(into.kept))
+		}
+	}, func() error {
+		for name, value := range below {
+			add([]byte(name), value)
+		}
+		return then()
+	})
+}
 
 func (c *call) zscore() error {
 	return c.readScores(c.args[1:], func(scores []float64) error {
@@ -123,7 +145,13 @@ func (c *call) zmscore() error {
 }
 
 func (c *call) zcard() error {
-	return c.readMembers(anyMember, func(all []scored) error { return c.integer(int64(len(all))) })
+	return c.readSortedSet(func(s sortedSet) error {
+		if s.spread == 0 {
+			return c.integer(int64(s.members.len()))
+		}
+		all := &selection{}
+		return c.selectSpread(s, all, func() error { return c.integer(int64(all.count)) })
+	})
 }
 
 func (c *call) zcount() error {
@@ -131,16 +159,18 @@ func (c *call) zcount() error {
 	if err != nil {
 		return err
 	}
-	return c.readMembers(within, func(all []scored) error { return c.integer(int64(len(all))) })
+	fitting := &selection{fits: within}
+	return c.readMembers(fitting, func() error { return c.integer(int64(fitting.count)) })
 }
 
 func (c *call) zscan() error {
 	if _, ok := parseCursor(c.args[1]); !ok {
 		return errCursor
 	}
-	return c.readMembers(anyMember, func(all []scored) error {
+	all := &selection{most: allMembers}
+	return c.readMembers(all, func() error {
 		var pairs [][]byte
-		for _, m := range sorted(all) {
+		for _, m := range all.first() {
 			pairs = append(pairs, m.member, appendDouble(nil, m.score))
 		}
 		return c.scanned(pairs)
@@ -199,8 +229,27 @@ func (c *call) zrangeOf(r ranged, all bool) error {
 	if !ok1 || !ok2 {
 		return errInteger
 	}
-	return c.readMembers(anyMember, func(all []scored) error {
-		return c.members(byIndex(r.order(all), first, last), r.scores)
+	return c.rangeByIndex(r, first, last)
+}
+
+// rangeByIndex answers the members between two indexes. If both count from the same end of the set, it
+// selects only the members at that end.
+func (c *call) rangeByIndex(r ranged, first, last int64) error {
+	wanted := &selection{most: allMembers, down: r.down}
+	fromEnd := first < 0 && last < 0
+	switch {
+	case fromEnd:
+		wanted.most = mostOf(-(first + 1), 1)
+		wanted.down = !r.down
+	case first >= 0 && last >= 0:
+		wanted.most = mostOf(last, 1)
+	}
+	return c.readMembers(wanted, func() error {
+		all := wanted.first()
+		if fromEnd {
+			slices.Reverse(all)
+		}
+		return c.members(byIndex(all, first, last), r.scores)
 	})
 }
 
@@ -214,26 +263,16 @@ func (c *call) rangeWithin(r ranged, parse func(least, most []byte) (func(scored
 	if err != nil {
 		return err
 	}
-	return c.readMembers(within, func(all []scored) error {
-		all = r.order(all)
-		if r.offset < 0 || r.offset >= int64(len(all)) {
-			return c.members(nil, r.scores)
-		}
-		all = all[r.offset:]
-		if r.count >= 0 {
-			all = all[:min(r.count, int64(len(all)))]
-		}
-		return c.members(all, r.scores)
-	})
-}
-
-// order sorts members, from the highest on if the command is about that.
-func (r ranged) order(all []scored) []scored {
-	all = sorted(all)
-	if r.down {
-		slices.Reverse(all)
+	wanted := &selection{fits: within, most: allMembers, down: r.down}
+	switch {
+	case r.offset < 0:
+		wanted.most = 0
+	case r.count >= 0:
+		wanted.most = mostOf(r.offset, r.count)
 	}
-	return all
+	return c.readMembers(wanted, func() error {
+		return c.members(byIndex(wanted.first(), max(r.offset, 0), -1), r.scores)
+	})
 }
 
 // members answers members with or without their scores. In RESP3 each with a score is a pair.
