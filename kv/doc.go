@@ -50,7 +50,8 @@
 // A process sees an item late after a start, in an image, or as a newcomer. Its own count is then too long.
 // No count is ever too short, so the earliest end that any process knows is right. Lifetimes yields the
 // remaining times of one process, and Learn keeps the earlier end at another. Package kv/host connects the
-// two. Once no running process knows the end, the TTL in the header counts again in full.
+// two, and saves the times for the next start. If no process knows the end, the TTL in the header counts
+// again in full.
 //
 // A change that keeps the TTL, such as an increment, makes a new version by Value.Continuing. Its TTL is what
 // remains by the count of its process. Its Mark is chosen so that Mark plus TTL stays the same. This sum is

@@ -39,7 +39,8 @@ type Process struct {
 	monitor *api.Server // Nil without Config.Metrics.
 	log     logrus.FieldLogger
 
-	lifetimes handover.Server
+	lifetimes   handover.Server
+	stopKeeping func() // See handover.Keep. The engine must still be open.
 
 	stop    context.CancelFunc // Ends base, and with it the expiry of keys.
 	running sync.WaitGroup
@@ -76,6 +77,7 @@ func Open(config Config) (_ *Process, err error) {
 	}
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
+	p.stopKeeping = handover.Keep(config.Dir, expiry, p.log)
 	p.lifetimes.Offer(expiry)
 	asked := make(chan struct{})
 	p.running.Go(func() { handover.Run(p.base, p.engine.peers, expiry, p.log, func() { close(asked) }) })
@@ -87,6 +89,7 @@ func Open(config Config) (_ *Process, err error) {
 	if p.server, err = redis.Listen(serving); err != nil {
 		p.stop()
 		p.running.Wait()
+		p.stopKeeping()
 		return nil, errors.Join(err, p.engine.Close())
 	}
 	if err := p.serveMetrics(config, expiry); err != nil {
@@ -148,6 +151,7 @@ func (p *Process) Close() error {
 	if p.monitor != nil {
 		_ = p.monitor.Close(ctx) // A scrape that is cut off loses nothing.
 	}
+	p.stopKeeping()
 	err := p.engine.Close()
 	p.running.Wait()
 	if errors.Is(err, node.ErrRemoved) {

@@ -64,3 +64,24 @@ func TestLifetimeIsHandedOver(t *testing.T) {
 		})
 	}
 }
+
+// TestLifetimeOutlastsARestartOfAll has one process, which knows that one hour of 1,000 is left.
+func TestLifetimeOutlastsARestartOfAll(t *testing.T) {
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized=unique"} {
+		t.Run(engine, func(t *testing.T) {
+			config := founders(t, "test", engine, 1)[0]
+			p, client := serve(t, config)
+			restart := func() (left time.Duration) {
+				require.NoError(t, p.Close())
+				p, client = serve(t, config)
+				left, err := client.TTL(t.Context(), "n").Result()
+				require.NoError(t, err)
+				return left
+			}
+			require.NoError(t, client.Set(t.Context(), "n", 1, 1000*time.Hour).Err())
+			require.Greater(t, restart(), 999*time.Hour) // Age spares the process that has set a lifetime.
+			p.Age(time.Hour)
+			require.InDelta(t, time.Hour, restart(), float64(time.Hour/2))
+		})
+	}
+}

@@ -1,8 +1,8 @@
-// Package handover copies the remaining lifetimes of keys between the processes of a store. It is the same
-// for all engines, and stores nothing.
+// Package handover copies the remaining lifetimes of keys between the processes of a store, and from one
+// start of a process to the next. It is the same for all engines.
 //
 //	Uses       kv.Expiry; streams to the peers
-//	Requests   Run; Server.Offer, Server.Serve
+//	Requests   Run, Keep; Server.Offer, Server.Serve
 //
 // A process asks each peer at its start, after each new connection, and every 10 s. The last covers items
 // that it has seen late. A long transfer makes that pause longer, so that transfers take 1 % of the time.
@@ -10,10 +10,15 @@
 // Builds without this package refuse or close the stream. They are asked again after a new connection, or
 // after an hour. After other failures the pause doubles, up to 5 minutes.
 //
+// For the case that all processes stop, each also writes its lifetimes to the file "lifetimes" in its
+// directory: as often, and at its stop. The file has no time of day, so the time since it was written does
+// not count. An old, damaged or missing file therefore only makes keys expire later.
+//
 // # Format 1
 //
 //	request    header, filled with zeros to 64 bytes
 //	answer     header, entries, the byte 0
+//	file       answer, its CRC-32 (IEEE)
 //	header     "LIFETIMES", format (1)
 //	entry      the byte 1, version (8), ID (8), nanoseconds left (8), length of the key (4), key
 //
