@@ -1,6 +1,7 @@
 package kv
 
 import (
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"time"
@@ -59,15 +60,14 @@ func (e *FormatError) Error() string {
 
 // Encode returns the bytes of v. It rounds the TTL up to whole milliseconds.
 func (v Value) Encode() []byte {
-	if v.TTL <= 0 {
-		b := make([]byte, 0, 1+len(v.Data))
-		return append(append(b, 2*byte(v.Type)+formatPlain), v.Data...)
+	header := make([]byte, 1, headerTTL)
+	header[0] = 2*byte(v.Type) + formatPlain
+	if v.TTL > 0 {
+		header[0] = 2*byte(v.Type) + formatTTL
+		header = binary.BigEndian.AppendUint64(header, v.milliseconds())
+		header = binary.BigEndian.AppendUint64(header, v.Mark)
 	}
-	b := make([]byte, 0, headerTTL+len(v.Data))
-	b = append(b, 2*byte(v.Type)+formatTTL)
-	b = binary.BigEndian.AppendUint64(b, v.milliseconds())
-	b = binary.BigEndian.AppendUint64(b, v.Mark)
-	return append(b, v.Data...)
+	return bytes.Join([][]byte{header, v.Data}, nil) // Unlike make, it does not clear the memory first.
 }
 
 // milliseconds is the TTL as Encode stores it.

@@ -1,8 +1,8 @@
 package redis
 
 import (
+	"bytes"
 	"cmp"
-	"encoding/binary"
 	"slices"
 	"strconv"
 
@@ -14,7 +14,6 @@ type hash struct {
 	stored fields
 	named  []*field
 	byName map[string]*field // The last one of named with each name.
-	longer int               // A bound of the bytes that the command has added.
 }
 
 // openHash shares the memory of data.
@@ -46,7 +45,6 @@ func (h *hash) set(name, value []byte) bool {
 	}
 	f.value = value
 	f.exists = true
-	h.longer += len(name) + len(value) + 2*binary.MaxVarintLen32
 	return isNew
 }
 
@@ -62,18 +60,19 @@ func (h *hash) remove(name []byte) bool {
 // fields.
 func (h *hash) encode(head []byte) []byte {
 	stored := h.stored.data
-	data := make([]byte, 0, len(head)+len(stored)+h.longer)
-	data = append(data, head...)
+	pieces := make([][]byte, 0, 2+2*len(h.named))
+	pieces = append(pieces, head)
 	slices.SortStableFunc(h.named, func(a, b *field) int { return cmp.Compare(a.from, b.from) })
 	copied := 0
 	for _, f := range h.named {
-		data = append(data, stored[copied:f.from]...)
+		pieces = append(pieces, stored[copied:f.from])
 		copied = f.to
 		if f.exists {
-			data = appendBytes(appendBytes(data, f.name), f.value)
+			pieces = append(pieces, appendBytes(appendBytes(nil, f.name), f.value))
 		}
 	}
-	return append(data, stored[copied:]...)
+	pieces = append(pieces, stored[copied:])
+	return bytes.Join(pieces, nil) // Unlike make, it does not clear the memory first.
 }
 
 // changeHash applies f to the hash at the call's key. Its result is that of f, or an error that says why
