@@ -25,7 +25,7 @@ import (
 func BenchmarkEngines(b *testing.B) {
 	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine} {
 		b.Run(engine, func(b *testing.B) {
-			address := openThree(b, engine)
+			address := openThree(b, engine, engine != host.OrderedEngine)
 			b.Run("SET", func(b *testing.B) { load(b, address, "SET", 1) })
 			b.Run("MSET", func(b *testing.B) { load(b, address, "MSET", 10) })
 			b.Run("GET", func(b *testing.B) { load(b, address, "GET", 1) })
@@ -34,7 +34,7 @@ func BenchmarkEngines(b *testing.B) {
 }
 
 // openThree starts a cluster, and returns the address for clients of its first process.
-func openThree(b *testing.B, engine string) (address string) {
+func openThree(b *testing.B, engine string, split bool) (address string) {
 	b.Helper()
 	links, err := ports.Free(3)
 	require.NoError(b, err)
@@ -42,7 +42,7 @@ func openThree(b *testing.B, engine string) (address string) {
 		p, err := host.Open(host.Config{
 			Cluster: "test", Process: id, Peers: map[process.ID]string{1: links[0], 2: links[1], 3: links[2]},
 			Dir: b.TempDir(), Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: patience,
-			SplitCommands: engine != host.OrderedEngine,
+			SplitCommands: split,
 		})
 		require.NoError(b, err)
 		b.Cleanup(func() { require.NoError(b, p.Close()) })

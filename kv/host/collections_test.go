@@ -24,7 +24,7 @@ func BenchmarkCollections(b *testing.B) {
 			if store == "redis" {
 				address = startRedis(b)
 			} else {
-				address = openThree(b, store)
+				address = openThree(b, store, false)
 			}
 			client := redis.NewClient(&redis.Options{Addr: address, ReadTimeout: patience, MaxRetries: -1})
 			b.Cleanup(func() { require.NoError(b, client.Close()) })
