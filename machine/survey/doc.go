@@ -1,7 +1,7 @@
 // Package survey makes reads linearizable without the log. A reader asks the copies of the registers which
 // instances they hold. It needs no leader and no fsync, unless a write is half done (docs/reads.md).
 //
-//	Implements   Reads, as a seasons.OwnPart that With adds to a variant
+//	Implements   Reads, as a seasons.OwnPart that With or Retrofit adds to a variant
 //	Uses         register.Surveyor, seasons.Lease, process.Clock; tob.Broadcast where no survey is sound
 //	Requests     Read(), Immediate(), Method()
 //	Indications  done of each read

@@ -3,6 +3,7 @@
 package survey_test
 
 import (
+	"math"
 	"strings"
 	"testing"
 
@@ -10,7 +11,10 @@ import (
 
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
+	"paxon/register"
+	"paxon/seasons"
 	"paxon/seasons/catalog"
+	"paxon/tob"
 )
 
 func TestSM3BySurvey(t *testing.T) {
@@ -35,5 +39,29 @@ func TestSM3ByLease(t *testing.T) {
 		check(t, v)
 		c, _ := surveytest.Random(survey.With(v), v.Roles.Processes(3), 2, nil)
 		require.Positive(t, c.Called[survey.ByLease], v.Name)
+	}
+}
+
+// refusal stands for the error that a host gives a reader at a process without a history. It misses nothing.
+type refusal struct{}
+
+func (refusal) Read(done func(register.Instance)) { done(math.MaxUint64) }
+
+func refusing(v seasons.Variant) seasons.Variant {
+	broadcast := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		if !h.Roles.Keeps(h.Net.Self()) {
+			seasons.Meet[surveytest.Probe](h).Reader = refusal{}
+		}
+		return broadcast(h, parts)
+	}
+	return v
+}
+
+func TestFinishedReadsOfEveryVariant(t *testing.T) {
+	for _, e := range append(catalog.Variants(), catalog.Family()...) {
+		if e.Liars == nil { // Package node tests these: the probe has no keys.
+			require.NoError(t, checkFinished(refusing(survey.Retrofit(e.Variant))), e.Name)
+		}
 	}
 }

@@ -21,12 +21,18 @@ const (
 
 // Reads is the linearizable reads of one process. Its methods belong to the event loop.
 type Reads struct {
+	// Lacks reports whether a process is known to answer no surveys of Retrofit. Reads go through the order
+	// while a member does not. It may be nil.
+	Lacks func(p process.ID) bool
+
 	net       process.Net[Message]
 	clock     process.Clock
 	patience  time.Duration // Between two ticks.
 	broadcast *tob.TOB
 	parts     *seasons.Reading // Zero if no survey is sound.
 	method    Method           // BySurvey or ByOrder.
+	// retrofitted says that the part comes from Retrofit.
+	retrofitted bool
 
 	queue   []read // In the order of the calls, and so in ascending order of next.
 	memory  process.Derived[[]read]
@@ -148,15 +154,26 @@ func (r *Reads) cover() {
 
 // inquire begins a survey, or broadcasts a no-op. The next tick repeats a no-op that has failed.
 func (r *Reads) inquire() {
+	if r.ignorant() {
+		r.busy = false // The next tick tries again.
+		return
+	}
 	r.cover()
-	if r.method == ByOrder {
-		r.busy = r.broadcast.Broadcast(nil, r.onOutcome).Status == tob.Pending
+	if r.method == ByOrder || r.unanswerable() {
+		r.busy = r.broadcastNoOp().Status == tob.Pending
 		return
 	}
 	r.busy, r.asking = true, true
 	r.ask()
 	m := r.poll.request
 	r.parts.Surveyor.Survey(m.From, func(held register.Held) { r.onHeld(r.net.Self(), Held{m.ID, held}) })
+}
+
+func (r *Reads) broadcastNoOp() tob.Outcome {
+	if r.retrofitted {
+		return r.broadcastSkipped()
+	}
+	return r.broadcast.Broadcast(nil, r.onOutcome)
 }
 
 // ask sends SURVEY to the other members that have not answered.
@@ -227,6 +244,9 @@ func (r *Reads) arm() {
 func (r *Reads) tick() {
 	r.ticking = false
 	switch {
+	case r.asking && r.unanswerable(): // The survey has begun before that was known.
+		r.asking = false
+		r.inquire()
 	case r.asking:
 		r.ask()
 	case !r.busy && len(r.queue) > 0:

@@ -13,7 +13,7 @@ import (
 // With adds reads to a variant, and keeps its name. They go through the order unless v is Surveyable and
 // has no liars. So wrappers that only watch the parts belong around the result.
 func With(v seasons.Variant) seasons.Variant {
-	sound, first, broadcast := v.Surveyable() && v.Liars == nil, v.ProposerFirst(), v.Broadcast
+	sound, first, broadcast := isSound(v), v.ProposerFirst(), v.Broadcast
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "survey", Messages: []Message{Survey{}, Held{}, Begin{}},
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
@@ -40,6 +40,9 @@ func With(v seasons.Variant) seasons.Variant {
 	}
 	return v
 }
+
+// isSound reports whether a survey finds every decision of a variant.
+func isSound(v seasons.Variant) bool { return v.Surveyable() && v.Liars == nil }
 
 // Of returns the reads of a process whose variant comes from With. Any constructor may call it. The result is
 // ready once all constructors have run.

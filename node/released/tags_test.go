@@ -63,6 +63,8 @@ func TestTagsAreFixed(t *testing.T) {
 	variants[1].Name = "machine among liars"
 	variants = append(variants, replica.Retrofit(plain, nil))
 	variants[len(variants)-1].Name = "follower"
+	variants = append(variants, survey.Retrofit(plain))
+	variants[len(variants)-1].Name = "plain reads"
 	for _, e := range slices.Concat(catalog.Variants(), catalog.Family()) {
 		variants = append(variants, e.Variant)
 	}
