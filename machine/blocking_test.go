@@ -38,6 +38,7 @@ func sending[T any](method func(context.Context, []byte) (T, error)) call {
 func callsOfNode(n *node.Node, client tob.Client) map[string]call {
 	return map[string]call{
 		"Broadcast": sending(n.Broadcast), "NewClient": plain(n.NewClient), "Status": plain(n.Status),
+		"AwaitLatest":   func(ctx context.Context, _ []byte) error { return n.AwaitLatest(ctx) },
 		"Configuration": plain(n.Configuration), "Truncate": with(n.Truncate, 1),
 		"Edit":    with(n.Edit, node.Edit{Leader: 1}),
 		"Healthy": func(ctx context.Context, _ []byte) error { return n.Healthy(ctx) },

@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"paxon/machine/replica"
+	"paxon/machine/survey"
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/register"
@@ -40,9 +41,9 @@ func Follow(c Config, m Machine) (*Follower, error) {
 	return &Follower{h}, nil
 }
 
-// following adds the part of a Follower to a variant.
+// following adds the part of a Follower to a variant. The node could not add its surveys around that.
 func (h *host) following(v seasons.Variant) seasons.Variant {
-	return replica.Retrofit(v, func(_ seasons.Host, p *replica.Part) {
+	return replica.Retrofit(survey.Retrofit(v), func(_ seasons.Host, p *replica.Part) {
 		h.part = p
 		h.table = p.TOB().Table()
 		h.lacksTable = p.TOB().Copying()

@@ -16,6 +16,7 @@ type broadcasts struct {
 	last       tob.Broadcast // Of the named client. It is zero if there is none.
 	unanswered bool          // The client must send last again.
 	inherited  bool          // The client has sent nothing to this cluster, which may lack its last messages.
+	backups    int           // How many were asked for.
 }
 
 type broadcaster struct {
@@ -114,7 +115,16 @@ func (b *broadcaster) truncate(ctx context.Context) error {
 
 func (b *broadcaster) backup(ctx context.Context) (*saved, error) {
 	s := &saved{}
-	if _, err := b.node.Backup(ctx, &s.file, node.BackupOptions{Wait: patience}); err != nil {
+	b.backups++
+	options := node.BackupOptions{Wait: patience, Stale: b.backups%2 == 1}
+	if options.Stale { // So the walk judges the end of a read as that of a backup.
+		waiting, cancel := context.WithTimeoutCause(ctx, patience, node.ErrNoQuorum)
+		defer cancel()
+		if err := b.node.AwaitLatest(waiting); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := b.node.Backup(ctx, &s.file, options); err != nil {
 		return nil, err
 	}
 	err := s.readHistory(ctx)
