@@ -19,9 +19,11 @@
 //	            message that is being sent; while the process accepts no more, Send waits
 //	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
-//	CL6 Same    Clients with one Pin yield deliveries of one cluster, and so does one call of a Quorum
+//	CL6 Same    a Client yields deliveries of one cluster; so do Clients with one Pin, and one call of
+//	            a Quorum
 //	CL7 Move    a Group leaves a process that fails, is frozen or is cut off, if another one does better
 //	CL8 Whole   deliveries and the answers of a Stream end with an error if they were cut, also by a proxy
+//	CL9 Latest  deliveries that end without an error have all that was acknowledged before the call
 //
 // Assumptions: the process of a Client implements the API. So do all processes of a Quorum but its liars.
 //

@@ -1,7 +1,6 @@
 package client_test
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -122,24 +121,10 @@ func TestAGroupLeavesAProcessThatIsCutOffOrFrozen(t *testing.T) {
 	}
 }
 
-func TestAGroupWarnsOfAStaleEnd(t *testing.T) {
+func TestAGroupGivesUpOnAFrozenProcess(t *testing.T) {
 	t.Parallel()
-	c := nodetest.New(t, nodetest.Config{})
-	c.AwaitDelivered(c.Broadcast(1, []byte("a")))
-	c.Isolate(3)
-	c.Eventually(func() error {
-		if c.Node(3).Leader() != 0 {
-			return errors.New("p3 still follows a leader")
-		}
-		return nil
-	})
-	alone := frontOf(t, c, 3)
-	g, notes := groupOf(t, time.Minute, alone)
-	g.SetTimes(time.Minute, time.Minute)
-	require.Equal(t, "a", texts(t, g.Deliveries(t.Context(), tob.Position{}, false), func(string) {}))
-	require.Len(t, notes, 1)
-	require.ErrorContains(t, <-notes, "the cluster may have delivered more")
-
+	alone := frontOf(t, nodetest.New(t, nodetest.Config{Processes: 1}), 1)
+	g, _ := groupOf(t, time.Minute, alone)
 	alone.frozen.Store(true)
 	g.SetTimes(time.Millisecond, time.Millisecond)
 	var last error

@@ -7,14 +7,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net/http"
 	"strconv"
 	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 
+	"paxon/internal/envelope"
 	"paxon/tob"
 )
+
+// clusterName is the name of every Cluster.
+const clusterName = "fake"
 
 func (m *Member) handler() http.Handler {
 	mux := http.NewServeMux()
@@ -28,7 +33,7 @@ func (m *Member) handler() http.Handler {
 		m.cluster.mu.Lock()
 		defer m.cluster.mu.Unlock()
 		answer(w, map[string]any{
-			"process": m.ID, "cluster": "fake", "leader": 1, "nextBatch": m.cluster.next().Instance + 1,
+			"process": m.ID, "cluster": clusterName, "leader": 1, "nextBatch": m.cluster.next().Instance + 1,
 			"delivered": len(m.cluster.log), "variant": "paxos",
 		})
 	})
@@ -36,6 +41,7 @@ func (m *Member) handler() http.Handler {
 		_, _ = io.WriteString(w, "ok\n") // If it is lost, the caller notices.
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Paxon-Cluster", clusterName)
 		if m.isClosed() {
 			refuse(w, http.StatusServiceUnavailable, "closed", "not delivered", "the process is closed")
 			return
@@ -158,11 +164,15 @@ func (m *Member) deliveries(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	follow := r.URL.Query().Get("follow") != "false"
+	marks := !follow && r.Header.Get(envelope.EndHeader) == envelope.EndMarked
+	if marks {
+		w.Header().Set(envelope.EndHeader, envelope.EndMarked)
+	}
 	gone, stop := m.gone(r.Context())
 	defer stop()
 	control, encode := http.NewResponseController(w), msgpack.NewEncoder(w)
 	// An offset beyond the last message of an instance means the next instance, as at a process.
-	first := int(from.Instance-1)*perInstance + min(int(from.Offset), perInstance)
+	first := int(min(from.Instance-1, math.MaxInt32/perInstance-1))*perInstance + min(int(from.Offset), perInstance)
 	end := len(m.cluster.Log())
 	for i := first; control.Flush() == nil && (follow || i < end); i++ {
 		found, ok := m.from(i, gone)
@@ -177,5 +187,8 @@ func (m *Member) deliveries(w http.ResponseWriter, r *http.Request) {
 				return
 			}
 		}
+	}
+	if marks {
+		_, _ = w.Write(envelope.AppendEnd(nil, true)) // If it is lost, the caller notices.
 	}
 }

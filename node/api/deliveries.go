@@ -2,13 +2,17 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
+	"maps"
 	"mime"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
 	"paxon/internal/envelope"
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -38,6 +42,7 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set(envelope.EndHeader, envelope.EndMarked)
 	}
 	w.Header().Set(bufferingHeader, "no")
+	w.Header().Set(envelope.OriginHeader, originOf(h.node.ID(), h.node.Directories()))
 	flushes := canFlush(w)
 	flush := func() error {
 		if !flushes {
@@ -56,7 +61,7 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 	case follow:
 		err = copyFollowing(r.Context(), c, flush)
 	default:
-		if err = copyDelivered(c); err == nil && marks {
+		if err = copyLatest(r.Context(), c, flush); err == nil && marks {
 			c.out.bytes = envelope.AppendEnd(c.out.bytes, c.msgpack)
 		}
 	}
@@ -87,6 +92,33 @@ func copyFollowing(ctx context.Context, c *copier, flush func() error) error {
 	}
 }
 
+// copyLatest writes all messages that were acknowledged before the request. It begins with what the process
+// has, so that a reader gets those even without a quorum.
+func copyLatest(ctx context.Context, c *copier, flush func() error) error {
+	if err := copyDelivered(c); err != nil {
+		return err
+	}
+	if c.out.begun || len(c.out.bytes) > 0 {
+		if err := flush(); err != nil {
+			return err
+		}
+	} else {
+		c.unload() // A flush would begin the answer, which can still be an error.
+	}
+	waiting, cancel := context.WithTimeout(ctx, defaultTimeout)
+	defer cancel()
+	err := c.node.AwaitLatest(waiting)
+	if errors.Is(err, context.DeadlineExceeded) {
+		return refusal(http.StatusServiceUnavailable, "no quorum", "the process has not caught up with a "+
+			"quorum within %v, so the cluster may have delivered more: check whether enough processes run, "+
+			"or ask another one", defaultTimeout)
+	}
+	if err != nil {
+		return err
+	}
+	return copyDelivered(c)
+}
+
 // copyDelivered writes the deliveries of the instances that are delivered now.
 func copyDelivered(c *copier) error {
 	_, end := c.node.Bounds()
@@ -100,6 +132,25 @@ func copyDelivered(c *copier) error {
 		}
 	}
 	return nil
+}
+
+// Proxies allow some 4 KiB for all headers of an answer. So an origin names at most originPeers other
+// processes, and no directory that is longer than a real one.
+const (
+	originPeers    = 32
+	directoryBytes = 48
+)
+
+// originOf returns the value of envelope.OriginHeader. It prefers the newest processes.
+func originOf(self process.ID, known map[process.ID]string) string {
+	origin := envelope.Origin{Process: self, Directories: map[process.ID]string{self: known[self]}}
+	for _, p := range slices.Backward(slices.Sorted(maps.Keys(known))) {
+		if len(origin.Directories) <= originPeers && len(known[p]) <= directoryBytes {
+			origin.Directories[p] = known[p]
+		}
+	}
+	text, _ := json.Marshal(origin) // It has only numbers and strings.
+	return string(text)
 }
 
 // rangeOf reads the query of a request for deliveries.

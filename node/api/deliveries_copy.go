@@ -69,12 +69,17 @@ func (c *copier) load(offset int) (found bool, err error) {
 
 // rests writes all that is collected, and gives up the wide buffers. No batch may be loaded.
 func (c *copier) rests() error {
+	c.unload()
+	return c.out.drain()
+}
+
+// unload gives up the wide buffer of the history, and the batches that were read ahead.
+func (c *copier) unload() {
 	if c.in.wide != nil {
 		clear(c.parts[:cap(c.parts)]) // They point into the wide buffer.
 	}
 	c.part, c.whole = nil, nil
 	c.in.shrink()
-	return c.out.drain()
 }
 
 // need makes part hold so many bytes, or all that the batch has left.

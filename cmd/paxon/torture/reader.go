@@ -59,6 +59,9 @@ func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error
 		}
 		r.start, r.next = s.start, tob.Position{Instance: 1}
 	}
+	if err := r.checkKept(ctx, s); err != nil {
+		return nil, err
+	}
 	o := history.Operation{
 		Kind: history.Read, Client: r.lane, Process: s.process, Start: s.start, From: r.next,
 		Call: r.round.recorder.now(),
@@ -82,6 +85,21 @@ func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error
 	}
 	r.least = tob.Position{}
 	return all, nil
+}
+
+// checkKept judges TT5 by the status. A read would first catch up with the other processes.
+func (r *reader) checkKept(ctx context.Context, s *session) error {
+	if r.least.Offset == 0 { // No message was shown before the stop.
+		return nil
+	}
+	status, err := s.client.Status(ctx)
+	if err != nil {
+		return err
+	}
+	if status.NextBatch <= r.least.Instance {
+		return &ForgottenError{r.member.id, r.least, tob.Position{Instance: status.NextBatch}}
+	}
+	return nil
 }
 
 // whole reads all messages again, and returns their number and hash.

@@ -18,7 +18,7 @@ import (
 
 func TestSendLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
 	t.Parallel()
-	live := serving(t, delivering(t, "demo", false))
+	live := serving(t, delivering(t, "demo"))
 	o := &Send{Attempts: 1, Timeout: time.Minute}
 	aim(t, &o.Connection, []string{lookuptest.DeadURL, live})
 	ctx, lookups := lookuptest.DeadNames(t)
@@ -33,7 +33,7 @@ func TestSendLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
 
 func TestAMessageThatIsGivenUpIsNotInDoubt(t *testing.T) {
 	t.Parallel()
-	live := delivering(t, "demo", false)
+	live := delivering(t, "demo")
 	refusing := serving(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/v1/broadcast" {
 			refuseWith(w, http.StatusUnauthorized, "unauthorized")
@@ -60,11 +60,11 @@ func TestSendStaysWithASlowProcessIfTheOtherCannotServe(t *testing.T) {
 		}
 	})
 	for name, other := range map[string]http.Handler{
-		"not ready": unready, "another cluster": delivering(t, "other", false),
+		"not ready": unready, "another cluster": delivering(t, "other"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo", false)))
+			ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo")))
 			o := &Send{Attempts: 1, Timeout: time.Minute}
 			aim(t, &o.Connection, []string{slow, serving(t, other)})
 			o.cluster = "demo"
@@ -84,7 +84,7 @@ func TestMembersPrefersASlowProcessToOneThatIsNotReady(t *testing.T) {
 			t.Error("the process that is not ready is asked for the members")
 		}
 	}))
-	ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo", false)))
+	ctx, slow := lookuptest.Slow(t, serving(t, delivering(t, "demo")))
 	m := &Members{Format: "text"}
 	aim(t, &m.Connection, []string{slow, unready})
 	require.NoError(t, m.List(ctx, io.Discard))

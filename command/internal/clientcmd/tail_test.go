@@ -22,9 +22,8 @@ import (
 	"paxon/tob"
 )
 
-// delivering returns the API of a cluster that has delivered some messages. An earlier build knows no header
-// with the name.
-func delivering(t *testing.T, name string, earlier bool, messages ...string) http.Handler {
+// delivering returns the API of a cluster that has delivered some messages.
+func delivering(t *testing.T, name string, messages ...string) http.Handler {
 	t.Helper()
 	c := nodetest.New(t, nodetest.Config{
 		Processes: 1, Configure: func(_ process.ID, c *node.Config) { c.Cluster = name },
@@ -32,23 +31,7 @@ func delivering(t *testing.T, name string, earlier bool, messages ...string) htt
 	for _, m := range messages {
 		c.Broadcast(1, []byte(m))
 	}
-	h := api.New(c.Node(1))
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if earlier {
-			r.Header.Del("Paxon-Cluster")
-			w = nameless{w}
-		}
-		h.ServeHTTP(w, r)
-	})
-}
-
-type nameless struct{ http.ResponseWriter }
-
-func (n nameless) Unwrap() http.ResponseWriter { return n.ResponseWriter }
-
-func (n nameless) Header() http.Header {
-	n.ResponseWriter.Header().Del("Paxon-Cluster")
-	return n.ResponseWriter.Header()
+	return api.New(c.Node(1))
 }
 
 // restoring is standard output. At the first write, another cluster takes the place of all processes.
@@ -102,7 +85,7 @@ func aim(t *testing.T, c *Connection, to []string, flags ...string) {
 }
 
 func TestSendStopsAtARestoredCluster(t *testing.T) {
-	r := newRestoring(t, 1, delivering(t, "demo", false), delivering(t, "demo 2", false))
+	r := newRestoring(t, 1, delivering(t, "demo"), delivering(t, "demo 2"))
 	o := &Send{Attempts: 3, Timeout: time.Minute}
 	aim(t, &o.Connection, r.urls())
 	err := o.Lines(t.Context(), strings.NewReader("a\nb\n"), r, t.Logf)
@@ -134,7 +117,7 @@ func TestTailFromATruncatedPosition(t *testing.T) {
 		"skips the messages from 1/0 up to there: to continue: --from 53/0")
 
 	var out strings.Builder
-	aim(t, &o.Connection, []string{keeping(t, 53), serving(t, delivering(t, "demo", false, "kept"))})
+	aim(t, &o.Connection, []string{keeping(t, 53), serving(t, delivering(t, "demo", "kept"))})
 	require.NoError(t, o.Run(t.Context(), &out, t.Logf))
 	require.Equal(t, "kept\n", out.String())
 }
@@ -157,7 +140,7 @@ func answering(t *testing.T, kept http.Handler, codes ...int) string {
 
 func TestTheAdviceToResumeNamesTheCluster(t *testing.T) {
 	for name, flag := range map[string]string{"demo-1": "demo-1", "it's $x": `'it'\''s $x'`} {
-		to := []string{serving(t, delivering(t, name, false, "a"))}
+		to := []string{serving(t, delivering(t, name, "a"))}
 		_, closed := io.Pipe()
 		require.NoError(t, closed.Close())
 		tail := &Tail{From: "1/0", Format: "text"}

@@ -82,8 +82,9 @@ command ends before that, it prints the position to continue from. It stops at a
 cluster of another name, such as a restored one, whose positions may belong to
 other messages.
 
-With --no-follow it ends behind the newest message that any --to has. It warns
-if none of them is ready, because the cluster may then have delivered more.
+With --no-follow it ends once it has printed every message that was acknowledged
+before it began. That needs a quorum. Without one, it prints what the processes
+have, waits for a quorum in vain, and exits with 1.
 
 The format text prints one payload a line. A payload that has a newline looks
 like two. The format json tells them apart: it prints one object a line, with
@@ -114,7 +115,7 @@ message once more of them have sent it than may lie.`,
 	o.AddCluster(f)
 	o.AddLiars(f, "trust one")
 	f.StringVar(&o.From, "from", "1/0", "position of the first message, as `INSTANCE/OFFSET`")
-	f.BoolVar(&o.NoFollow, "no-follow", false, "end after the messages that are delivered now")
+	f.BoolVar(&o.NoFollow, "no-follow", false, "end after the messages that are acknowledged by now")
 	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")
 	return c
 }
