@@ -141,7 +141,9 @@ func recreating(keys []string) string {
 
 // someOrderGives reports whether redis-server gives the same answers and keys, for the first exchanges and
 // then some order of the rest.
-func someOrderGives(t *testing.T, model redis.Conn, before string, first, rest []exchange, keys []string) bool {
+func someOrderGives(
+	t *testing.T, model redis.Conn, before string, first, rest []exchange, keys []string,
+) bool {
 	t.Helper()
 	for i, next := range rest {
 		others := slices.Concat(rest[:i], rest[i+1:])

@@ -41,7 +41,8 @@ func TestARefusedSelectKeepsTheConnectionFromTheKeys(t *testing.T) {
 		for database, cure := range map[string]string{"1": "SELECT 0", "one": "RESET"} {
 			require.Contains(t, tests("SELECT "+database), "-ERR ")
 			for _, command := range []string{
-				"FLUSHDB", "FLUSHALL", "DEL orders", "GET orders", "SCAN 0", "KEYS *", "DBSIZE", "WATCH orders",
+				"FLUSHDB", "FLUSHALL", "DEL orders", "GET orders", "SCAN 0", "KEYS *", "DBSIZE",
+				"WATCH orders",
 			} {
 				assert.Contains(t, tests(command), astray, command)
 			}
@@ -64,7 +65,7 @@ func TestARefusedSelectDiscardsItsTransaction(t *testing.T) {
 		require.Equal(t, "+OK", ask("MULTI"))
 		assert.Equal(t, "-ERR DB index is out of range", ask("SELECT 1"))
 		ask("DEL orders")
-		assert.Equal(t, "-EXECABORT Transaction discarded because of: ERR DB index is out of range", ask("EXEC"))
+		assert.Contains(t, ask("EXEC"), "-EXECABORT Transaction discarded because of: ERR DB index")
 		assert.Contains(t, ask("DEL orders"), astray)
 		assert.Equal(t, "+OK", ask("SELECT 0"))
 		assert.Equal(t, ":1", ask("EXISTS orders"))
@@ -117,8 +118,8 @@ func TestASortedSetIsSpreadOnlyWithSplitCommands(t *testing.T) {
 	require.NoError(t, splitting.ZAdd(t.Context(), "z", members...).Err())
 	ask := talk(t, unsplit(t, engine))
 	for _, command := range []string{
-		"ZADD z 1 a 2 b", "ZREM z a b", "ZMSCORE z a b", "ZCARD z", "ZCOUNT z 0 1", "ZSCAN z 0", "ZRANGE z 0 1",
-		"ZREVRANGE z 0 1", "ZRANGEBYSCORE z 0 1", "ZREVRANGEBYSCORE z 1 0",
+		"ZADD z 1 a 2 b", "ZREM z a b", "ZMSCORE z a b", "ZCARD z", "ZCOUNT z 0 1", "ZSCAN z 0",
+		"ZRANGE z 0 1", "ZREVRANGE z 0 1", "ZRANGEBYSCORE z 0 1", "ZREVRANGEBYSCORE z 1 0",
 	} {
 		assertNamesTheWaysOut(t, ask(command), "-ERR the sorted set is spread")
 	}

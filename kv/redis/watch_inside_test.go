@@ -11,7 +11,8 @@ import (
 
 // An observer that outlived its watch would be a leak. A stopped one reports that its key has existed.
 func TestAnObserverEndsWithItsWatch(t *testing.T) {
-	for _, ending := range []string{"UNWATCH", "RESET", "MULTI,DISCARD", "MULTI,EXEC", "MULTI,NONSENSE,EXEC", ""} {
+	endings := []string{"UNWATCH", "RESET", "MULTI,DISCARD", "MULTI,EXEC", "MULTI,NONSENSE,EXEC", ""}
+	for _, ending := range endings {
 		s := quietServer(t, kvtest.NewTransactional())
 		c := newClient(s, &stream{in: strings.NewReader("")})
 		send := func(command string) {

@@ -101,7 +101,8 @@ func (r *release) content(architecture string) (tree, error) {
 	if licence := r.files.licence(); licence != "" {
 		content["usr/share/doc/paxon/copyright"] = file{mode: 0o644, text: r.files[licence].text}
 	}
-	content["DEBIAN/conffiles"] = file{mode: 0o644, text: "/etc/paxon/node.yaml\n"} // For kv.yaml see postinst.
+	// The script postinst says why kv.yaml is no conffile.
+	content["DEBIAN/conffiles"] = file{mode: 0o644, text: "/etc/paxon/node.yaml\n"}
 	content["DEBIAN/control"] = file{mode: 0o644, text: fmt.Sprintf(`Package: paxon
 Version: %s
 Architecture: %s
