@@ -35,6 +35,7 @@ var ErrNoQuorum = errors.New("node: the process has not caught up with a quorum 
 
 // ErrStateBeyondHistory refuses a backup of the history at a process whose state machine cannot be restored
 // from it. That holds for each machine.Replica, and for a machine.Follower that has truncated its history.
+// It also holds for an unconverted peer of a Follower, unless that peer has the whole history.
 var ErrStateBeyondHistory = wait.Outcome("node: the process has a state machine, which a backup of its " +
 	"history would not restore: expected a backup of that machine: at a running process, serve /v1/backup " +
 	"by api.NewReplica; for a stopped one, call machine.SalvageBackup: see \"Begin on a backup\" in " +
@@ -96,7 +97,14 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 }
 
 func (n *Node) checkHistoryRestores(first register.Instance) error {
-	return checkHistoryRestores(n.config.Variant, n.config.Storage.Imaged, first)
+	if err := checkHistoryRestores(n.config.Variant, n.config.Storage.Imaged, first); err != nil {
+		return err
+	}
+	if converted := n.knownFollowers(); first > 1 && len(converted) > 0 {
+		return fmt.Errorf("%w (%v itself is not converted: take that backup at %v)",
+			ErrStateBeyondHistory, n.id, converted[0])
+	}
+	return nil
 }
 
 // backupPart reads its batches first, so that its header ends before one that cannot be read.
