@@ -15,7 +15,7 @@ import (
 const (
 	// quorumTime is how long Backup waits for a quorum, as node.Node.Backup does.
 	quorumTime = 10 * time.Second
-	// mostSurveys bounds the surveys of backups. One stays until a quorum answers, also if its caller has left.
+	// mostSurveys bounds the surveys of backups. Each stays until a quorum answers.
 	mostSurveys = 1024
 )
 
@@ -24,8 +24,8 @@ const (
 // must pass its context on.
 func AllowStale(ctx context.Context) context.Context { return stale.Allow(ctx) }
 
-// awaitAcknowledged waits until the machine has all that was acknowledged before the call, unless ctx allows a
-// stale backup. It differs from CatchUp by its limit, which does not count a machine that is merely slow.
+// awaitAcknowledged waits until the machine has all that was acknowledged before the call, unless ctx allows
+// a stale backup. It differs from CatchUp by its limit, which spares a machine that is merely slow.
 func (h *host) awaitAcknowledged(ctx context.Context) error {
 	if stale.Allowed(ctx) {
 		return nil

@@ -118,10 +118,12 @@ func TestTheAPIAsksForAStaleBackupThroughAWrapper(t *testing.T) {
 		c.do(c.at[1], "a", 1)
 		c.Stop(2, 3)
 		wrapper := &audited{Replica: c.at[1]}
-		for query, code := range map[string]int{"": http.StatusServiceUnavailable, "?stale=true": http.StatusOK} {
+		codes := map[string]int{"": http.StatusServiceUnavailable, "?stale=true": http.StatusOK}
+		for query, code := range codes {
 			ctx, cancel := context.WithCancel(c.ctx)
 			answer := httptest.NewRecorder()
-			request := httptest.NewRequestWithContext(ctx, http.MethodGet, "http://localhost/v1/backup"+query, nil)
+			url := "http://localhost/v1/backup" + query
+			request := httptest.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 			api.NewReplica(wrapper).ServeHTTP(answer, request)
 			cancel()
 			require.Equal(c.t, code, answer.Code, answer.Body)

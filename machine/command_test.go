@@ -41,7 +41,8 @@ func TestSubmitKeepsOrder(t *testing.T) {
 		require.NoError(c.t, c.at[2].Submit(c.ctx, nil, nil))
 		require.NoError(c.t, c.at[2].Close())
 		require.Equal(c.t, 500, answered, "Close waits for them")
-		require.Equal(c.t, tob.Delivered, c.at[1].BroadcastPlain(tob.Broadcast{Payload: []byte("no command")}))
+		message := tob.Broadcast{Payload: []byte("no command")}
+		require.Equal(c.t, tob.Delivered, c.at[1].BroadcastPlain(message))
 		c.agree(map[string]int{"a": 250, "b": 250, "": 1})
 	})
 }

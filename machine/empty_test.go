@@ -104,7 +104,7 @@ func TestAReplicaThatHasRunWithSuchAWrapperStartsOnAnEmptyDatabase(t *testing.T)
 	earlier := disguised{func() machine.Machine { return database }}
 	countsTo(t, 1, c, earlier, true)
 	countsTo(t, 2, c, earlier, false)
-	require.ErrorContains(t, refusal(c, metered{database}), "keep its directory, and start it on an empty database")
+	require.ErrorContains(t, refusal(c, metered{database}), "start it on an empty database")
 	database = &storedTally{tally: tally{}}
 	countsTo(t, 3, c, struct{ machine.Durable }{database}, false)
 	countsTo(t, 4, c, struct{ machine.Durable }{database}, false)

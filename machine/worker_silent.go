@@ -1,7 +1,7 @@
 package machine
 
-// A snapshot that has written nothing for Config.Silence counts as failing, so that the alert fires before the
-// history fills the disk. It is never aborted, because it may only be slow.
+// A snapshot that has written nothing for Config.Silence counts as failing, so that the alert fires before
+// the history fills the disk. It is never aborted, because it may only be slow.
 
 import (
 	"fmt"
@@ -20,7 +20,7 @@ type silence struct {
 	since atomic.Int64
 }
 
-// writing stands for a write in progress. It waits for Config.ImageRate and the disk, and not for the machine.
+// writing stands for a write in progress. That waits for Config.ImageRate and the disk, not the machine.
 const writing = -1
 
 func (s *silence) begin() {

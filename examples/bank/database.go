@@ -128,9 +128,9 @@ func (d *database) end() error {
 	}
 	tx := d.tx
 	d.tx, d.pending = nil, 0
-	// Bbolt panics in a commit if the file is damaged. So the transaction counts as lost until Commit returns.
+	// Bbolt panics in a commit if the file is damaged. So the changes count as lost until Commit returns.
 	d.lost = errUndone
-	defer tx.Rollback() //nolint:errcheck // It frees the lock of bbolt after a panic, and otherwise does nothing.
+	defer tx.Rollback() //nolint:errcheck // It only frees the lock of bbolt after a panic.
 	if err := tx.Commit(); err != nil {
 		d.lost = fmt.Errorf("%w: %w", errUndone, err)
 		return d.lost

@@ -8,7 +8,7 @@ type Intended bool
 // Hidden returns the type of a D that a machine holds without being a D itself, or else nil. M and D are the
 // interfaces of a machine and of a Durable one. The result is also nil if some wrapper is Intended.
 //
-// It follows only machines and collections of them. So it never reads the state, which may be large or in use.
+// It follows only machines and collections of them. So it never reads the state, which may be in use.
 func Hidden[M, D any](m M) reflect.Type {
 	s := search{machine: reflect.TypeFor[M](), durable: reflect.TypeFor[D](), seen: map[place]bool{}}
 	v := reflect.ValueOf(m)

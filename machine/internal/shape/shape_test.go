@@ -22,7 +22,7 @@ type memory map[string]int
 
 func (memory) Apply() {}
 
-type disk struct{ path string }
+type disk struct{ path string } //nolint:recvcheck // Only its pointer is durable.
 
 func (disk) Apply() {}
 func (*disk) Sync() {}
@@ -84,7 +84,8 @@ func TestOnlyMap(t *testing.T) {
 		entries, ok := shape.OnlyMap(only)
 		assert.True(t, ok && entries.Len() == 1, "%T", only)
 	}
-	for _, other := range []any{nil, memory(nil), (*locked)(nil), &disk{}, struct{ state, metrics memory }{m, m}} {
+	two := struct{ state, metrics memory }{m, m}
+	for _, other := range []any{nil, memory(nil), (*locked)(nil), &disk{}, two} {
 		_, ok := shape.OnlyMap(other)
 		assert.False(t, ok, "%T", other)
 	}
