@@ -36,13 +36,13 @@ func unopened(t *testing.T, c Config) *Node {
 
 func TestTheAttachmentsOfAVariant(t *testing.T) {
 	for want, c := range map[string]Config{
-		"admission lives":                 {Variant: "winter"},
-		"admission reminders":             {Variant: "fall+spring"},
-		"admission reminders roles":       {Variant: "roles=pal.pal.a"},
-		"admission reminders founding":    {Variant: "quorums=3:1"},
-		"admission reminders sharedDisks": {Variant: "summer"},
-		"admission reminders memoryDisks": {Variant: "summer", Memory: "segments"},
-		"admission reminders rowTable":    {Variant: "table", Memory: "segments"},
+		"admission pledge lives":                 {Variant: "winter"},
+		"admission pledge reminders":             {Variant: "fall+spring"},
+		"admission pledge reminders roles":       {Variant: "roles=pal.pal.a"},
+		"admission pledge reminders founding":    {Variant: "quorums=3:1"},
+		"admission pledge reminders sharedDisks": {Variant: "summer"},
+		"admission pledge reminders memoryDisks": {Variant: "summer", Memory: "segments"},
+		"admission pledge reminders rowTable":    {Variant: "table", Memory: "segments"},
 	} {
 		var all []string
 		for _, a := range unopened(t, c).attachments {

@@ -63,6 +63,10 @@
 //	broadcast2             as broadcast
 //	registers2, ordered2   p1 to p3 of that engine, with the keys of store
 //
+// This has a format that follows commit 6e84e804:
+//
+//	pledged   p1 to p3 in format 4: the history needs the second rule for a full table of clients
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

@@ -75,21 +75,7 @@ func sparesOpenFiles(err error) bool {
 	return full || gone || denied || noDescriptor
 }
 
-// allowAmendments raises the format. It writes no identity.json into whatever has taken the place of the
-// directory: the log would have amendments that its own directory does not announce.
-func (s *Storage) allowAmendments() error {
-	if s.identity.allowsAmendments() {
-		return nil
-	}
-	found, err := s.Locate()
-	if err != nil {
-		return err
-	}
-	if found.Missing != "" {
-		return fmt.Errorf("%s: %w", found.Missing, fs.ErrNotExist)
-	}
-	return s.identity.allowAmendments()
-}
+func (s *Storage) allowAmendments() error { return s.raiseFormat(AmendedVersion) }
 
 // addAsPut writes the whole amended record, which needs no new format.
 func (l *forcedLog) addAsPut(e *entry, base location) error {

@@ -3,6 +3,7 @@ package storage
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
 	"strconv"
 	"sync"
 
@@ -11,12 +12,15 @@ import (
 	"paxon/process"
 )
 
-// The formats of a directory. This build opens both.
+// The formats of a directory. This build opens all of them. Each includes those before it.
 const (
 	// FormatVersion is the format of a new directory, and of the header of each segment.
 	FormatVersion = 2
 	// AmendedVersion is the format of a directory whose log may have amendments: see Storage.Amend.
 	AmendedVersion = 3
+	// PledgedVersion is the format of a directory whose history may need the second rule for a full table of
+	// clients: see Storage.Pledge.
+	PledgedVersion = 4
 )
 
 // Identity says whose directory it is.
@@ -77,10 +81,10 @@ func (f identityFile) check(dir string, id Identity) error {
 
 // checkFormat returns an error unless this build can read the directory dir.
 func (f identityFile) checkFormat(dir string) error {
-	if f.Format == FormatVersion || f.Format == AmendedVersion {
+	if FormatVersion <= f.Format && f.Format <= PledgedVersion {
 		return nil
 	}
-	known := fmt.Sprintf("%d or %d", FormatVersion, AmendedVersion)
+	known := fmt.Sprintf("%d to %d", FormatVersion, PledgedVersion)
 	return &IdentityError{Dir: dir, Field: "format", Found: strconv.Itoa(f.Format), Wanted: known}
 }
 
@@ -120,16 +124,34 @@ func (i *identity) change(by func(*identityFile)) error {
 	return nil
 }
 
-func (i *identity) allowsAmendments() bool {
+// has reports whether the directory has a format, or a later one.
+func (i *identity) has(format int) bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	return i.file.Format == AmendedVersion
+	return i.file.Format >= format
 }
 
-// allowAmendments raises the format, so that a build that cannot read amendments refuses the directory.
-func (i *identity) allowAmendments() error {
-	return i.change(func(f *identityFile) { f.Format = AmendedVersion })
+// raiseFormat makes the builds that lack a format refuse the directory. It writes no identity.json into
+// whatever has taken the place of the directory: the log would have what its own directory does not announce.
+func (s *Storage) raiseFormat(format int) error {
+	if s.identity.has(format) {
+		return nil
+	}
+	found, err := s.Locate()
+	if err != nil {
+		return err
+	}
+	if found.Missing != "" {
+		return fmt.Errorf("%s: %w", found.Missing, fs.ErrNotExist)
+	}
+	return s.identity.change(func(f *identityFile) { f.Format = max(f.Format, format) })
 }
+
+// Pledge gives the directory the format PledgedVersion, durably when it returns. It is for tob.Parts.Pledge.
+func (s *Storage) Pledge() error { return s.raiseFormat(PledgedVersion) }
+
+// Pledged reports whether Pledge has ever succeeded on this directory.
+func (s *Storage) Pledged() bool { return s.identity.has(PledgedVersion) }
 
 // Stamp writes down the format of the records in a directory that does not tell it. Call it after all
 // records were read, and before any is put. Called earlier, it could lock out the build that wrote the

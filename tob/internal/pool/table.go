@@ -27,7 +27,8 @@ import (
 //     that instance or before.
 //   - If it is forgotten at instance l because it was silent, its last message was delivered before l −
 //     idle, so it was born before l − idle, too. The horizon is then at least l − idle.
-//   - If it is forgotten at instance l because there were too many, the horizon becomes l + 1.
+//   - If it is forgotten at instance l because there were too many, the horizon moves past its birth. While
+//     the table has no marked client, the horizon even becomes l + 1 (mark.go).
 //
 // A client that enters with a signed frame counts only against the other clients of its key, and each key has
 // such a horizon of its own (quota.go).
@@ -39,6 +40,7 @@ type Table struct {
 	known   map[frame.Client]*row
 	order   lineup // The longest silent client comes first.
 	quotas  quotas
+	marked  int // How many of the clients have the Mark.
 	// recent is the row that was looked up last. Messages of one client often follow each other.
 	recent process.Derived[*row]
 }
@@ -145,8 +147,9 @@ func (c *Table) begin(l register.Instance) {
 // forgetSurplus forgets clients at instance l until there are at most as many as allowed.
 func (c *Table) forgetSurplus(l register.Instance) {
 	for len(c.known) > c.Most {
-		c.forget(c.order.rows[0])
-		c.Horizon = l + 1
+		oldest := c.order.rows[0]
+		c.Horizon = c.horizonWithout(oldest.Client, l)
+		c.forget(oldest)
 	}
 }
 
@@ -191,6 +194,9 @@ func (c *Table) add(s frame.ClientState) {
 	c.known[s.Client] = e
 	c.order.push(e)
 	c.quotas.count(s.Client.Process, 1)
+	if marked(s.Client) {
+		c.marked++
+	}
 }
 
 func (c *Table) forget(e *row) {
@@ -200,6 +206,9 @@ func (c *Table) forget(e *row) {
 	c.order.remove(e)
 	delete(c.known, e.Client)
 	c.quotas.count(e.Client.Process, -1)
+	if marked(e.Client) {
+		c.marked--
+	}
 }
 
 // LastOf is the last instance with a message of a client of a process, or 0 if none is above after.
