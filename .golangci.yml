@@ -120,6 +120,7 @@ linters:
           files:
             - "${config-path}/machine/survey/*.go"
             - "${config-path}/machine/replica/*.go"
+            - "${config-path}/internal/claims/*.go"
             - "${config-path}/internal/report/*.go"
             - "${config-path}/internal/steward/*.go"
             - "!$test"
@@ -134,6 +135,7 @@ linters:
             - paxon/register$
             - paxon/consensus$
             - paxon/tob$
+            - paxon/tob/frame$
             - paxon/seasons$
         seasons:
           list-mode: strict
@@ -164,6 +166,7 @@ linters:
           allow:
             - $gostd
             - paxon/internal/caption$
+            - paxon/internal/claims$
             - paxon/internal/hidden$
             - paxon/internal/ids$
             - paxon/internal/logtail$

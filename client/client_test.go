@@ -74,11 +74,12 @@ func TestBroadcastRefused(t *testing.T) {
 		_, err = clients[0].BroadcastAs(t.Context(), tob.Broadcast{Client: name, Sequence: sequence + 1})
 		require.NoError(t, err)
 	}
-	_, err = clients[0].BroadcastAs(t.Context(), tob.Broadcast{Client: name, Sequence: 1})
+	other := tob.Broadcast{Client: name, Sequence: 1, Payload: []byte("other")}
+	_, err = clients[0].BroadcastAs(t.Context(), other)
 	var refused *client.RefusedError
 	require.ErrorAs(t, err, &refused)
 	assert.Equal(t, http.StatusConflict, refused.Code)
-	assert.Equal(t, "forgotten", refused.Status)
+	assert.Equal(t, "taken", refused.Status)
 
 	_, err = clients[0].Broadcast(t.Context(), make([]byte, 9<<20))
 	require.ErrorAs(t, err, &refused)

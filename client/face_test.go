@@ -66,9 +66,12 @@ func testAnswers(t *testing.T, c *client.Client) {
 	_, err = broadcast(2)
 	require.NoError(t, err)
 
-	_, err = broadcast(1)
+	again, err = broadcast(1)
+	require.NoError(t, err)
+	require.Equal(t, first, again)
+	_, err = c.BroadcastAs(t.Context(), tob.Broadcast{Client: name, Sequence: 1, Payload: []byte("other")})
 	requireRefused(t, client.RefusedError{
-		Code: http.StatusConflict, Status: "forgotten", Outcome: "delivered",
+		Code: http.StatusConflict, Status: "taken", Outcome: "not delivered",
 	}, err)
 	_, err = c.Broadcast(t.Context(), make([]byte, 9<<20))
 	requireRefused(t, client.RefusedError{

@@ -139,12 +139,16 @@ func TestSendSafely(t *testing.T) {
 		return paxon(t, "", "send", "--to", m.urls[i],
 			"--client", name.String(), "--sequence", sequence, text)
 	}
+	var positions []string
 	for i, text := range []string{"a", "b", "c"} {
 		sent := send(i, strconv.Itoa(i+1), text)
 		require.Zero(t, sent.status, sent.stderr)
+		positions = append(positions, sent.stdout)
 	}
-	// The third has delivered all three, for it was told that its own was.
-	assert.Equal(t, "delivered before\n", send(2, "1", "a").stdout)
+	assert.Equal(t, positions[0], send(2, "1", "a").stdout)
+	other := send(2, "1", "other")
+	assert.Equal(t, 1, other.status)
+	assert.Contains(t, other.stderr, "another message is delivered under this client and sequence")
 	assert.Equal(t, "a\nb\nc\n", paxon(t, "", "tail", "--no-follow", "--to", m.urls[2]).stdout)
 }
 

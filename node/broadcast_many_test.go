@@ -56,10 +56,9 @@ func TestSubmitAllAsDeliversOverlappingGroupsOnce(t *testing.T) {
 	}
 	placed := map[int]bool{}
 	for range submitted {
-		if a := <-answers; a.outcome.Status != tob.Forgotten {
-			require.Equal(t, tob.Outcome{Status: tob.Delivered, Position: positions[a.index]}, a.outcome)
-			placed[a.index] = true
-		}
+		a := <-answers
+		require.Equal(t, tob.Outcome{Status: tob.Delivered, Position: positions[a.index]}, a.outcome)
+		placed[a.index] = true
 	}
 	require.Len(t, placed, count)
 }

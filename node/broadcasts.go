@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/claims"
 	"paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/node/internal/digest"
@@ -34,6 +35,7 @@ type broadcasts struct {
 	retention retention
 	behind    behind
 	gaps      gaps
+	claims    *claims.Claims
 	progress  progress
 	malformed malformed
 	order     *order
@@ -133,32 +135,34 @@ func (l *broadcasts) leaderIncarnation() process.Incarnation {
 func (l *broadcasts) broadcast(s *submission) {
 	if len(s.payloads) == 0 {
 		l.watchGaps()
+		done := l.claims.Single(s.message, s.ended)
 		var o tob.Outcome
 		if s.signed {
-			o = l.parts.TOB().BroadcastSigned(s.message, s.signature, s.endedOne)
+			o = l.parts.TOB().BroadcastSigned(s.message, s.signature, done)
 		} else {
-			o = l.parts.TOB().BroadcastAs(s.message, s.endedOne)
+			o = l.parts.TOB().BroadcastAs(s.message, done)
 		}
 		if o.Status != tob.Pending {
-			l.refused(s, 0, o)
+			done(notFull(o))
 		}
 		return
 	}
 	tob.BroadcastEach(l.parts.TOB().BroadcastAll, s.payloads, s.ended,
-		func(i int, o tob.Outcome) { l.refused(s, i, o) })
+		func(i int, o tob.Outcome) { s.end(i, 1, notFull(o)) })
 }
 
-// refused ends a message that the parts did not accept.
-func (l *broadcasts) refused(s *submission, i int, o tob.Outcome) {
+// notFull checks the outcome of a message that the parts did not accept, and returns it.
+func notFull(o tob.Outcome) tob.Outcome {
 	if o.Status == tob.Full {
 		panic("node: total order broadcast is full, though room has counted all pending messages")
 	}
-	s.end(i, 1, o)
+	return o
 }
 
 // deliver is called for each batch that was added to the history. It passes the messages on.
 func (l *broadcasts) deliver(in register.Instance, batch register.Value) {
 	l.delivered = true
+	l.claims.Deliver(in, batch)
 	if len(batch) == 0 {
 		l.malformed.look(in, l.parts.TOB())
 	}

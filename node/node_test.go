@@ -89,5 +89,5 @@ func TestAMessageHandedToTwoProcessesIsDeliveredOnce(t *testing.T) {
 	require.NoError(t, err)
 	m.Sequence = 1
 	_, err = c.nodes[1].BroadcastAs(c.ctx, m)
-	require.ErrorIs(t, err, ErrForgotten)
+	require.ErrorIs(t, err, ErrTaken)
 }

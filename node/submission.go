@@ -19,13 +19,12 @@ type submission struct {
 	payloads [][]byte
 	copies   *[]byte // The memory of the payloads, until the loop has framed them.
 	room     int64
-	left     int                 // How many outcomes are still to come.
-	each     []recipient         // Get the outcomes of messages that were submitted one by one.
-	open     int                 // How many more bytes of such messages may join.
-	many     tob.Done            // Gets the outcomes of messages that were submitted together. Nil otherwise.
-	first    int                 // The index of the first message, for many.
-	ended    tob.Done            // The method end. It is made a value once, to save allocations.
-	endedOne func(o tob.Outcome) // The method endOne, likewise.
+	left     int         // How many outcomes are still to come.
+	each     []recipient // Get the outcomes of messages that were submitted one by one.
+	open     int         // How many more bytes of such messages may join.
+	many     tob.Done    // Gets the outcomes of messages that were submitted together. Nil otherwise.
+	first    int         // The index of the first message, for many.
+	ended    tob.Done    // The method end. It is made a value once, to save allocations.
 	proof
 }
 
@@ -83,8 +82,6 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	}
 }
 
-func (s *submission) endOne(o tob.Outcome) { s.end(0, 1, o) }
-
 // pools keep objects to use them again, so that a broadcast allocates nothing here. They are safe for
 // concurrent use.
 type pools struct {
@@ -130,7 +127,7 @@ func (p *pools) take() *submission {
 		return s
 	}
 	s := &submission{loop: p.loop}
-	s.ended, s.endedOne = s.end, s.endOne
+	s.ended = s.end
 	return s
 }
 

@@ -23,7 +23,7 @@ func TestTraceForms(t *testing.T) {
 		"expired":               tob.Expired,
 		"full":                  tob.Full,
 		"too large":             tob.TooLarge,
-		"Status(7)":             tob.Status(7),
+		"Status(8)":             tob.Status(8),
 		"Status(-1)":            tob.Status(-1),
 	} {
 		require.Equal(t, want, m.String())

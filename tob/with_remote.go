@@ -62,7 +62,7 @@ func (s asking) accept(payloads [][]byte, done Done) {
 	s.t.await(s.t.own)
 }
 
-func (s asking) acceptAs(m Broadcast, done func(Outcome)) Outcome {
+func (s asking) acceptAs(m Broadcast, done Done) Outcome {
 	o := s.plain.acceptAs(m, done)
 	if o.Status == Pending {
 		s.t.await(m.Client)

@@ -1,8 +1,10 @@
 package clienttest
 
 import (
+	"bytes"
 	"context"
 	"net/http/httptest"
+	"slices"
 	"sync"
 	"time"
 
@@ -158,17 +160,17 @@ func (m *Member) deliver(b tob.Broadcast, gone func() bool) (client.Answer, bool
 	defer c.mu.Unlock()
 	for {
 		last := c.last[b.Client]
-		a := client.Answer{Sequence: b.Sequence, Status: tob.Forgotten}
+		a := client.Answer{Sequence: b.Sequence, Status: tob.Taken}
 		switch {
 		case m.down || gone():
 			return client.Answer{}, false
 		case len(b.Payload) > m.limit:
 			a.Status = tob.TooLarge
 			return a, true
-		case b.Sequence < last.Sequence:
-			return a, true
-		case b.Sequence == last.Sequence && b.Sequence > 0:
-			a.Status, a.Position = tob.Delivered, last.Position
+		case b.Sequence <= last.Sequence && last.Sequence > 0:
+			if at, found := c.positionOf(b); found {
+				a.Status, a.Position = tob.Delivered, at
+			}
 			return a, true
 		case b.Sequence == last.Sequence+1 && !m.stalled:
 			d := client.Delivery{Position: c.next(), Broadcast: b}
@@ -180,6 +182,16 @@ func (m *Member) deliver(b tob.Broadcast, gone func() bool) (client.Answer, bool
 		}
 		c.changed.Wait()
 	}
+}
+
+// positionOf finds the delivery of a message, with its payload.
+func (c *Cluster) positionOf(b tob.Broadcast) (at tob.Position, found bool) {
+	for _, d := range slices.Backward(c.log) {
+		if d.Client == b.Client && d.Sequence == b.Sequence {
+			return d.Position, bytes.Equal(d.Payload, b.Payload)
+		}
+	}
+	return tob.Position{}, false
 }
 
 // from waits for the delivery at index i, and returns it as the member shows it. It returns false if the

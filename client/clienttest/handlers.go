@@ -100,7 +100,7 @@ func (m *Member) broadcast(w http.ResponseWriter, r *http.Request) {
 	case a.Status == tob.TooLarge:
 		refuse(w, http.StatusRequestEntityTooLarge, "too large", "not delivered", "payload too large")
 	case a.Status != tob.Delivered:
-		refuse(w, http.StatusConflict, a.Status.String(), "delivered", "not delivered again")
+		refuse(w, http.StatusConflict, a.Status.String(), "not delivered", "another message has its sequence")
 	default:
 		answer(w, map[string]any{"instance": a.Position.Instance, "offset": a.Position.Offset})
 	}

@@ -68,6 +68,7 @@ var causes = []cause{
 
 	sentinel(node.ErrExpired),
 	sentinel(node.ErrForgotten),
+	sentinel(node.ErrTaken),
 	sentinel(node.ErrUnsigned),
 	sentinel(node.ErrReplica),
 	sentinel(node.ErrRemoved),

@@ -95,9 +95,12 @@ func TestARetryIsAnsweredAsBefore(t *testing.T) {
 	require.JSONEq(t, `{"instance":1,"offset":0}`, send("1", "a").Body.String())
 	require.JSONEq(t, `{"instance":1,"offset":0}`, send("1", "a").Body.String())
 	require.Equal(t, http.StatusOK, send("2", "b").Code)
-	w := send("1", "a")
-	require.Equal(t, http.StatusConflict, w.Code)
-	require.Contains(t, w.Body.String(), `"status":"forgotten"`)
+	require.JSONEq(t, `{"instance":1,"offset":0}`, send("1", "a").Body.String())
+	for _, sequence := range []string{"1", "2"} {
+		w := send(sequence, "other")
+		require.Equal(t, http.StatusConflict, w.Code)
+		require.Contains(t, w.Body.String(), `"status":"taken","outcome":"not delivered"`)
+	}
 }
 
 func TestAClientThatIsForgottenHasExpired(t *testing.T) {

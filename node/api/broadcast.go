@@ -24,7 +24,6 @@ const (
 type outcome string
 
 const (
-	delivered    outcome = "delivered"
 	notDelivered outcome = "not delivered" // It is not, and will not be.
 	unknown      outcome = "unknown"       // It may be delivered, now or later.
 )
@@ -209,6 +208,8 @@ func errorOf(o tob.Outcome, size, limit int) error {
 		return nil
 	case tob.Forgotten:
 		return node.ErrForgotten
+	case tob.Taken:
+		return node.ErrTaken
 	case tob.Expired:
 		return node.ErrExpired
 	case tob.TooLarge:

@@ -10,8 +10,8 @@ import (
 )
 
 func TestAStatusHasANameOrANumber(t *testing.T) {
-	require.Equal(t, "[Status(-1) pending unsigned Status(7)]",
-		fmt.Sprint([]frame.Status{-1, frame.Pending, frame.Unsigned, frame.Unsigned + 1}))
+	require.Equal(t, "[Status(-1) pending taken Status(8)]",
+		fmt.Sprint([]frame.Status{-1, frame.Pending, frame.Taken, frame.Taken + 1}))
 }
 
 func TestOnlyADeliveredOutcomeMovesOn(t *testing.T) {

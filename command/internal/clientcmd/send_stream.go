@@ -33,6 +33,15 @@ func (s *sender) batch(ctx context.Context, lines [][]byte, w io.Writer) error {
 			lines = lines[1:]
 			continue
 		}
+		if s.repetition.unsure() {
+			skipped, err := s.skipRepeated(ctx, lines, w)
+			if err != nil {
+				return err
+			}
+			streaming = !s.repetition.unsure()
+			lines = lines[skipped:]
+			continue
+		}
 		retried := s.doubt()
 		answers, expired := s.stream(ctx, lines[:n])
 		if err := s.print(answers, w); err != nil {
@@ -107,9 +116,11 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) (answers []client.A
 func (s *sender) print(answers []client.Answer, w io.Writer) error {
 	out := bufio.NewWriter(w)
 	for _, a := range answers {
-		text := deliveredBefore
+		text := a.Position.String()
 		if a.Status == tob.Delivered {
-			s.last, text = a.Position, a.Position.String()
+			s.last = a.Position
+		} else {
+			text = s.forgotten()
 		}
 		_, _ = fmt.Fprintln(out, text) // Flush returns the same error.
 		s.advance()

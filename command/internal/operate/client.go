@@ -22,7 +22,8 @@ standard input. Lines that are at hand together share a request.
 If the process does not answer in time, the command hands the same message to
 the next --to. The message is delivered once, however often it is sent: --client
 and --sequence name it. After a failure the command prints them, to send the
-same message again, or with "-" the lines from that one on.
+same message again, or with "-" the lines from that one on. The command fails at a
+line whose sequence was used for another message, and sends no line behind it.
 
 The cluster forgets a client that is quiet for long. The command then takes a
 new one. It fails instead if a message may be delivered already, or if --client

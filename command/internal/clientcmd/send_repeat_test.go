@@ -1,0 +1,121 @@
+package clientcmd
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node/api"
+	"paxon/node/nodetest"
+	"paxon/tob"
+)
+
+// rerun is a process, and a client that sends from sequence 1 again and again.
+type rerun struct {
+	to       []string
+	name     tob.Client
+	requests atomic.Int64
+}
+
+// newRerun starts the process. A function may answer requests in its place, and reports whether it has.
+func newRerun(t *testing.T, instead func(http.ResponseWriter, *http.Request) bool) *rerun {
+	t.Helper()
+	n := nodetest.New(t, nodetest.Config{Processes: 1}).Node(1)
+	name, err := n.NewClient(t.Context())
+	require.NoError(t, err)
+	r, routes := &rerun{name: name}, api.New(n)
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+		r.requests.Add(1)
+		if instead == nil || !instead(w, request) {
+			routes.ServeHTTP(w, request)
+		}
+	}))
+	t.Cleanup(server.Close)
+	r.to = []string{server.URL}
+	return r
+}
+
+func (r *rerun) send(t *testing.T, text string) (printed string, err error) {
+	t.Helper()
+	var out strings.Builder
+	o := &Send{Attempts: 1, Timeout: time.Minute, Client: r.name.String(), Sequence: 1}
+	aim(t, &o.Connection, r.to)
+	err = o.Lines(t.Context(), strings.NewReader(text), &out, t.Logf)
+	return out.String(), err
+}
+
+func linesOfDay(day string, from, to int) string {
+	var text strings.Builder
+	for i := from; i < to; i++ {
+		fmt.Fprintf(&text, "%s %03d\n", day, i)
+	}
+	return text.String()
+}
+
+func TestNoLineIsDeliveredBehindATakenOne(t *testing.T) {
+	var sending atomic.Bool
+	hideDeliveries := func(w http.ResponseWriter, r *http.Request) bool {
+		hidden := r.URL.Path == "/v1/deliveries" && sending.Load()
+		if hidden {
+			w.WriteHeader(http.StatusForbidden)
+		}
+		return hidden
+	}
+	for name, instead := range map[string]func(http.ResponseWriter, *http.Request) bool{
+		"with deliveries": nil, "without": hideDeliveries,
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newRerun(t, instead)
+			first, err := r.send(t, linesOfDay("mon", 0, 10))
+			require.NoError(t, err)
+			for _, same := range []int{0, 1, 5, 9} {
+				sending.Store(true)
+				printed, err := r.send(t, linesOfDay("mon", 0, same)+linesOfDay("tue", same, 40))
+				sending.Store(false)
+				require.ErrorContains(t, err, fmt.Sprintf("message %d of client %v", same+1, r.name))
+				require.ErrorContains(t, err, "as a new client")
+				require.Equal(t, strings.Fields(first)[:same], strings.Fields(printed))
+				require.Equal(t, first, positionsAt(t, r.to))
+			}
+		})
+	}
+}
+
+func TestARepeatedRunPrintsItsPositionsInFewRequests(t *testing.T) {
+	r := newRerun(t, nil)
+	first, err := r.send(t, linesOfDay("mon", 0, 200))
+	require.NoError(t, err)
+	second, err := r.send(t, linesOfDay("mon", 0, 400))
+	require.NoError(t, err)
+	require.Less(t, r.requests.Load(), int64(20))
+	require.True(t, strings.HasPrefix(second, first))
+	require.Len(t, strings.Fields(second), 400)
+	require.Equal(t, second, positionsAt(t, r.to))
+}
+
+func TestALineThatCannotBeComparedFailsTheCommand(t *testing.T) {
+	for outcome, want := range map[string]string{"unknown": usedBefore, "delivered": deliveredBefore} {
+		r := newRerun(t, func(w http.ResponseWriter, r *http.Request) bool {
+			if r.URL.Path != "/v1/broadcast" {
+				return false
+			}
+			w.Header().Set("Content-Type", "application/json")
+			w.WriteHeader(http.StatusConflict)
+			_, _ = fmt.Fprintf(w, `{"error":"gone","status":"forgotten","outcome":%q}`, outcome)
+			return true
+		})
+		printed, err := r.send(t, "a\nb\n")
+		require.Equal(t, want+"\n"+want+"\n", printed)
+		if outcome == "unknown" {
+			require.ErrorContains(t, err, "has used 2 of these sequences before")
+		} else {
+			require.NoError(t, err, "a process that is not upgraded yet is believed as before")
+		}
+	}
+}
