@@ -109,6 +109,9 @@ func (m *Monitor) observe(o Observation) {
 			m.world.Trace.Event(m.world.now, e)
 		}
 	}
+	if claims := m.world.Host(o.Process).claims; claims != nil && o.Kind == Deliver {
+		claims.Deliver(o.Instance, o.Value)
+	}
 	correct := !m.world.Lies(o.Process)
 	if m.world.Marks != nil && correct {
 		m.world.Marks.observe(o, m.seen)

@@ -40,6 +40,7 @@ type broadcast struct {
 	twin      *broadcast // The next one with the same payload.
 	rejected  bool       // Its process has not taken it. Known only if it has a sequence.
 	named     bool       // It has a client of its own, which may expire.
+	careless  bool       // Its client may use its sequence for another payload too.
 	at        tob.Position
 	delivered bool // By any process.
 	expired   bool // A client was told that it never will be.
@@ -76,11 +77,17 @@ func (b *broadcast) where() string {
 	return fmt.Sprintf("is at %v", b.at)
 }
 
+// taken reports whether another payload of a careless client is delivered under the sequence of a broadcast.
+func (log *broadcastLog) taken(b *broadcast) bool {
+	return b.careless && !b.delivered && log.sequences[b.client] >= b.sequence
+}
+
 // begun notes a broadcast.
 func (log *broadcastLog) begun(o Observation) {
 	b, last := log.observed(o)
 	if b == nil {
 		b = &broadcast{payload: o.Payload, named: o.Named, client: o.Client, sequence: o.Sequence}
+		b.careless = o.careless
 		if last == nil {
 			log.sent[o.Payload] = b
 		} else {
@@ -146,8 +153,13 @@ func (p *Properties) checkOutcome(q process.ID, b *broadcast, o tob.Outcome) {
 				q, b.payload, o.Position, b.where())
 		}
 	case tob.Forgotten:
-		if !b.delivered {
+		if !b.delivered && !p.broadcast.taken(b) {
 			p.fail(Validity, "%v was told that %q was delivered, but it never was", q, b.payload)
+		}
+	case tob.Taken:
+		if !p.broadcast.taken(b) {
+			p.fail(Validity, "%v was told that another message has taken the sequence of %q, but none has",
+				q, b.payload)
 		}
 	case tob.Expired:
 		b.expired = !b.delivered

@@ -26,6 +26,7 @@ type Observation struct {
 	// A process's own client has only its Process and Incarnation, and any Sequence that is used once.
 	Client   tob.Client
 	Sequence uint64
+	careless bool // The client uses its sequences for several payloads.
 
 	// Of is an observation of a part that has properties of its own.
 	Of Seen
@@ -102,6 +103,9 @@ func (o Observation) String() string {
 	case Broadcast:
 		return fmt.Sprintf("%q", o.Payload)
 	case BroadcastEnds:
+		if o.careless && o.Outcome.Status == tob.Forgotten {
+			return fmt.Sprintf("%q forgotten or taken at %v", o.Payload, o.Outcome.Position)
+		}
 		return fmt.Sprintf("%q %v at %v", o.Payload, o.Outcome.Status, o.Outcome.Position)
 	case Deliver:
 		return tob.Describe(o.Value)

@@ -51,7 +51,8 @@ type Act string
 const (
 	// ActStart starts Process.
 	ActStart Act = "start"
-	// ActClient starts the outsider Client, with a client that Process gives out.
+	// ActClient starts the outsider Client, with a client that Process gives out. If Message is "careless",
+	// the outsider also sends other payloads under its sequences: see Config.Careless.
 	ActClient Act = "client"
 	// ActBroadcast broadcasts Payload at Process, for the outsider Client if that is not 0. Otherwise Process
 	// broadcasts More with it, in one call.
@@ -206,6 +207,13 @@ func (s Schedule) Edited() bool {
 func (s Schedule) upset() bool {
 	return slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
 		return i.Act == ActFailover || i.Act == ActHint || i.Act == ActStop || i.Act == ActPause
+	})
+}
+
+// careless reports whether the run has a careless outsider.
+func (s Schedule) careless() bool {
+	return slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
+		return i.Act == ActClient && i.Message == careless
 	})
 }
 

@@ -23,6 +23,7 @@ const (
 	lyingVersion    = 3 // Of a schedule with liars.
 	upsetVersion    = 4 // Of a schedule with failover, hints, stops or pauses.
 	linkedVersion   = 5 // Of a schedule with switches or lines.
+	carelessVersion = 6 // Of a schedule with a careless outsider.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -132,6 +133,9 @@ func (s Schedule) Write(out io.Writer) error {
 	}
 	if len(s.Switches)+len(s.Lines) > 0 {
 		version = linkedVersion
+	}
+	if s.careless() {
+		version = carelessVersion
 	}
 	head, err := encoded(jsonSchedule{
 		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
@@ -254,9 +258,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version < scheduleVersion || kind.Version > linkedVersion {
+	if kind.Version < scheduleVersion || kind.Version > carelessVersion {
 		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, linkedVersion)
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, carelessVersion)
 	}
 	var file struct {
 		jsonSchedule

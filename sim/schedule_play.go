@@ -196,7 +196,7 @@ func (p *player) happen(i Intervention) bool {
 		if !up || p.outsiders[i.Client] != nil {
 			return false
 		}
-		p.outsiders[i.Client] = p.begin(i.Process, i.Client)
+		p.outsiders[i.Client] = p.begin(i.Process, i.Client, i.Message == careless && p.comparesPayloads())
 		return true
 	case ActBroadcast:
 		if up {
@@ -278,7 +278,7 @@ func (p *player) say(i Intervention) {
 		return
 	}
 	if !slices.Contains(p.clients, p.outsiders[i.Client]) {
-		p.outsiders[i.Client] = p.begin(i.Process, i.Client)
+		p.outsiders[i.Client] = p.begin(i.Process, i.Client, false)
 	}
 	p.ask(p.outsiders[i.Client], i.Process, i.Payload)
 }

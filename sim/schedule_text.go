@@ -21,6 +21,9 @@ func (i Intervention) What() string {
 	case ActStart:
 		return fmt.Sprintf("%v starts", i.Process)
 	case ActClient:
+		if i.Message == careless {
+			return fmt.Sprintf("client %d starts at %v, and will reuse its sequences", i.Client, i.Process)
+		}
 		return fmt.Sprintf("client %d starts at %v", i.Client, i.Process)
 	case ActBroadcast:
 		if i.Client > 0 {
