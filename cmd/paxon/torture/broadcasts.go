@@ -1,8 +1,11 @@
 package torture
 
 import (
+	"bytes"
 	"context"
 	"fmt"
+	"io"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -10,6 +13,8 @@ import (
 
 	"paxon/client"
 	"paxon/history"
+	"paxon/node/backup"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -58,17 +63,51 @@ func (r *broadcasts) tail(ctx context.Context, s *session, known []history.Entry
 		from.Offset++
 	}
 	var entries []history.Entry
-	for d, err := range s.client.Deliveries(ctx, from, false) {
+	for in := from.Instance; ; {
+		batches, err := ownBatches(ctx, s, in)
 		if client.Retryable(err) {
-			break
-		} else if err != nil {
-			return nil, err
+			return entries, nil
 		}
-		if !slices.Contains(r.Liars, d.Client.Process) {
-			entries = append(entries, history.Entry{At: d.Position, Value: valueOf(d.Payload)})
+		if err != nil || len(batches) == 0 {
+			return entries, err
+		}
+		for _, batch := range batches {
+			at := tob.Position{Instance: in}
+			for messages := tob.Scan(batch); messages.Next(); at.Offset++ {
+				m := messages.Message()
+				if !at.Less(from) && !slices.Contains(r.Liars, m.Client.Process) {
+					entries = append(entries, history.Entry{At: at, Value: valueOf(m.Payload)})
+				}
+			}
+			in++
 		}
 	}
-	return entries, nil
+}
+
+// ownBatches returns some batches that a process has delivered, from an instance on. It asks for a part of a
+// stale backup, because a read of the deliveries would wait for a quorum.
+func ownBatches(ctx context.Context, s *session, from register.Instance) ([]register.Value, error) {
+	path := fmt.Sprintf("/v1/backup?stale=true&from=%d", uint64(from))
+	answer, err := s.client.Do(ctx, http.MethodGet, path, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	defer answer.Body.Close() //nolint:errcheck // It is only read.
+	part, err := io.ReadAll(answer.Body)
+	if err != nil {
+		return nil, &client.UnreachableError{URL: s.client.BaseURL(), Err: err}
+	}
+	var batches []register.Value
+	_, err = backup.Read(context.WithoutCancel(ctx), bytes.NewReader(part), func(r *backup.Reader) error {
+		for batch, err := range r.Batches() {
+			if err != nil {
+				return err
+			}
+			batches = append(batches, slices.Clone(batch))
+		}
+		return nil
+	})
+	return batches, err
 }
 
 // settle is the phase without faults (TT2, TT3).
