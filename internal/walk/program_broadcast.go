@@ -70,6 +70,9 @@ func (b *broadcaster) write(ctx context.Context, payload []byte) (tob.Position, 
 func (b *broadcaster) writeNamed(ctx context.Context, payload []byte) (at tob.Position, err error) {
 	if b.unanswered {
 		_, err = b.node.BroadcastAs(ctx, b.last)
+		if errors.Is(err, node.ErrForgotten) { // It is delivered, because the client reuses no sequence.
+			err = nil
+		}
 	} else if b.last.Sequence == 0 {
 		b.last.Client, err = b.node.NewClient(ctx)
 	}
