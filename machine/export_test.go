@@ -19,3 +19,6 @@ func (h *host) BroadcastPlain(m tob.Broadcast) tob.Status {
 	})
 	return <-ended
 }
+
+// ShareBytesAgain forgets that any image has failed by changed bytes.
+func ShareBytesAgain() { changedInPlace.Clear() }

@@ -53,7 +53,8 @@ type (
 	cached struct {
 		sync.Mutex
 		Balance int
-		cache   map[int]int
+		changed chan bool
+		notify  func()
 		exempt  int `msgpack:"-"`
 		Any     any
 	}
@@ -96,8 +97,8 @@ func TestOtherValuesKeepTheirImages(t *testing.T) {
 	comesBack(t, struct{ Sum big.Int }{*big.NewInt(7)})
 	comesBack(t, struct{ Err error }{errors.New("no")})
 	comesBack[any](t, map[string]any{"a": []any{1.5, "b", true, nil}})
-	assert.Equal(t, &cached{Balance: 1, Any: int8(2)},
-		valueOf[*cached](t, imageOf(&cached{Balance: 1, cache: map[int]int{1: 1}, exempt: 1, Any: 2})))
+	busy := &cached{Balance: 1, changed: make(chan bool), notify: func() {}, exempt: 1, Any: 2}
+	assert.Equal(t, &cached{Balance: 1, Any: int8(2)}, valueOf[*cached](t, imageOf(busy)))
 
 	sum, nested := big.NewInt(7), newTree(newTree(nil))
 	ofSum, ofTree := imageOf(sum), imageOf(nested)
@@ -108,7 +109,7 @@ func TestOtherValuesKeepTheirImages(t *testing.T) {
 	assert.Equal(t, newTree(newTree(nil)), valueOf[*tree](t, ofTree))
 }
 
-func TestAReplicaWarnsOnceOfEachField(t *testing.T) {
+func TestAReplicaWarnsOnceOfAnInterface(t *testing.T) {
 	log, logged := test.NewNullLogger()
 	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
 		c.Node.Logger = log
@@ -125,7 +126,7 @@ func TestAReplicaWarnsOnceOfEachField(t *testing.T) {
 				fields = append(fields, strings.Fields(text)[0])
 			}
 		}
-		assert.Equal(c.t, []string{"Mutex", "cache", "Any"}, fields)
+		assert.Equal(c.t, []string{"Any"}, fields)
 	})
 }
 
@@ -147,7 +148,8 @@ func TestAnExportedLockHidesNoLoss(t *testing.T) {
 		balance int
 	}
 	require.ErrorContains(t, imageOf(guarded{&sync.Mutex{}, 1})(io.Discard), "come back empty")
-	comesBack(t, guarded{Mu: &sync.Mutex{}})
+	comesBack(t, []guarded{{Mu: &sync.Mutex{}}})
+	require.ErrorContains(t, imageOf([]guarded{{&sync.Mutex{}, 1}})(io.Discard), "come back empty")
 }
 
 func TestAnImageKeepsTheTextOfAnError(t *testing.T) {

@@ -21,13 +21,18 @@ func pointedTo(t reflect.Type) reflect.Type {
 	return t
 }
 
+// isLock reports whether a type is one of package sync that holds no state, or a pointer to such.
+func isLock(t reflect.Type) bool {
+	return pointedTo(t).PkgPath() == "sync" && pointedTo(t).Name() != "Map"
+}
+
 // stateFields returns those fields of a struct that the library writes, and those that it omits unasked.
 func stateFields(t reflect.Type) (written, omitted []reflect.StructField) {
 	for f := range t.Fields() {
 		base := pointedTo(f.Type)
 		switch {
 		case tagOf(f).Name == "-" || f.Name == "_" || f.Type.Size() == 0:
-		case base.PkgPath() == "sync" && base.Name() != "Map",
+		case isLock(f.Type),
 			!f.IsExported() && (!f.Anonymous || base.Kind() == reflect.Struct && !exportsAField(base)):
 			omitted = append(omitted, f)
 		default:

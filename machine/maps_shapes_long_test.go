@@ -4,6 +4,7 @@ package machine_test
 
 import (
 	"fmt"
+	"go/token"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -64,7 +65,9 @@ func drawFields(r *rand.Rand, self string, earlier []string) string {
 			continue
 		}
 		taken = append(taken, name)
-		if r.IntN(3) == 0 {
+		if strings.Contains(declaration, " ") && !token.IsExported(name) && r.IntN(4) > 0 {
+			declaration += " `msgpack:\"-\"`" // Otherwise all values of the family are refused.
+		} else if r.IntN(3) == 0 {
 			declaration += fmt.Sprintf(" `msgpack:%q`", tag)
 		}
 		fmt.Fprintf(&fields, "\t%s\n", declaration)
@@ -80,7 +83,8 @@ func drawField(r *rand.Rand, self string, earlier []string) (name, declaration, 
 	}
 	name = pick(r, "A", "A", "A", "B", "B", "B", "C", "D", "e", self)
 	kind := pick(r, "int", "int", "int", "string", "string", "[]int", "map[string]int", "map[string]int",
-		"*int", "*[]int", "any", "time.Time", "*time.Time", "netip.Addr")
+		"*int", "*[]int", "any", "time.Time", "*time.Time", "netip.Addr", "[]byte", "[]time.Time",
+		"map[string]time.Time")
 	if len(earlier) > 0 && r.IntN(4) == 0 {
 		kind = pick(r, "", "*", "[]", "[1]", "map[string]") + pick(r, earlier...)
 	}

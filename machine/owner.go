@@ -46,12 +46,11 @@ func (h *host) checkMark(line string, hasHead bool) error {
 		found, h.owner())
 }
 
-// logMissing tells what a start has not found, or not read.
+// logMissing tells what a start has not found.
 func (h *host) logMissing() {
 	if _, err := h.images.Damaged(); err != nil {
 		h.node.Log().WithError(err).Error(damagedImage)
 	}
-	h.logUnread()
 	missing := h.applier.state.Missing()
 	switch log := h.node.Log().WithField("missing", missing); {
 	case missing == "":

@@ -1,65 +1,101 @@
 package machine_test
 
 import (
-	"bytes"
+	"bufio"
+	"fmt"
 	"io"
+	"maps"
+	"slices"
+	"strings"
 	"testing"
-	"testing/synctest"
 
-	"github.com/sirupsen/logrus"
-	logged "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
-	"paxon/node/nodetest"
+	"paxon/machine/machinetest"
 )
 
-// readAhead is how many bytes RestoreMap takes from the image of a small map: one buffer of package bufio.
-const readAhead = 4 << 10
-
-// withTrailer makes each image end with some bytes that Restore does not read.
-func withTrailer(trailer int, logger *logrus.Logger) func(*machine.Config, *counter) {
-	return func(c *machine.Config, m *counter) {
-		c.Node.Logger = logger
-		m.snapshot = func(image machine.Image) (machine.Image, error) {
-			padded := make([]byte, readAhead+trailer)
-			err := image(bytes.NewBuffer(padded[:0]))
-			return func(w io.Writer) error {
-				_, err := w.Write(padded)
-				return err
-			}, err
-		}
-	}
+// lines writes a line for each command. Its Restore forgets Scanner.Err, and reads lines up to longest bytes.
+type lines struct {
+	set     map[string]bool
+	longest int
 }
 
-// unread returns the numbers of bytes in the warnings of a log.
-func unread(log *logged.Hook) (all []any) {
-	synctest.Wait()
-	for _, e := range log.AllEntries() {
-		if count, has := e.Data["unreadBytes"]; has && e.Level == logrus.WarnLevel {
-			all = append(all, count)
-		}
-	}
-	return all
+func newLines(longest int) lines { return lines{map[string]bool{}, longest} }
+
+func (m lines) Apply(c machine.Command) []byte {
+	m.set[string(c.Bytes)] = true
+	return fmt.Append(nil, len(m.set))
 }
 
-func TestARestoreThatEndsEarlyIsLogged(t *testing.T) {
-	const tolerated, block = 16 << 10, 1 << 20
-	for trailer, warnings := range map[int][]any{
-		tolerated:     nil,
-		tolerated + 1: {int64(tolerated + 1)},
-		2 * block:     {int64(2 * block)},
-	} {
-		logger, log := logged.NewNullLogger()
-		run(t, nodetest.Config{}, withTrailer(trailer, logger), func(c *cluster) {
-			c.outrunThird()
-			require.Equal(c.t, warnings, unread(log), "after a fetch")
-			log.Reset()
-			c.Stop(3)
-			c.Start(3)
-			require.Equal(c.t, warnings, unread(log), "after a start")
-			require.Equal(c.t, warnings != nil, c.warnings(3)["restore"] != "")
-			c.agree(map[string]int{"a": 2, "b": 5})
-		})
+func (m lines) Snapshot() (machine.Image, error) {
+	text := strings.Join(append(slices.Sorted(maps.Keys(m.set)), ""), "\n")
+	return func(w io.Writer) error {
+		_, err := io.WriteString(w, text)
+		return err
+	}, nil
+}
+
+func (m lines) Restore(r io.Reader) error {
+	clear(m.set)
+	in := bufio.NewScanner(r)
+	in.Buffer(nil, m.longest)
+	for in.Scan() {
+		m.set[in.Text()] = true
+	}
+	return nil
+}
+
+func TestARestoreThatEndsEarlyIsRefused(t *testing.T) {
+	long := "b" + strings.Repeat("x", bufio.MaxScanTokenSize+3000)
+	d := newDirectory(t)
+	d.store(newLines(bufio.MaxScanTokenSize), "a", long, "c")
+	d.refuses(newLines(bufio.MaxScanTokenSize), "with 3004 bytes of the snapshot unread")
+	d.answers(newLines(1<<20), "a", "3")
+}
+
+func TestCheckMachineNamesARestoreThatEndsEarly(t *testing.T) {
+	commands := [][]byte{[]byte("a"), []byte(strings.Repeat("x", 100_000))}
+	check := func(longest int) error {
+		return machinetest.CheckMachine(func() machine.Machine { return newLines(longest) }, commands)
+	}
+	require.ErrorContains(t, check(bufio.MaxScanTokenSize), "bytes of the snapshot unread")
+	require.NoError(t, check(1<<20))
+}
+
+// skipping has a last section that it does not need.
+type skipping struct {
+	*counter
+	section  int
+	discards bool
+}
+
+func (m skipping) Snapshot() (machine.Image, error) {
+	count := m.counts["a"]
+	return func(w io.Writer) error {
+		_, err := w.Write(append([]byte{byte(count)}, make([]byte, m.section)...))
+		return err
+	}, nil
+}
+
+func (m skipping) Restore(r io.Reader) error {
+	var count [1]byte
+	_, err := r.Read(count[:])
+	m.counts["a"] = int(count[0])
+	if err == nil && m.discards {
+		_, err = io.Copy(io.Discard, r)
+	}
+	return err
+}
+
+func TestARestoreMaySkipASection(t *testing.T) {
+	const tolerated, block = 2 << 10, 1 << 20
+	for _, section := range []int{tolerated, tolerated + 1, 2 * block} {
+		d := newDirectory(t)
+		d.store(skipping{newCounter(), section, false}, "a")
+		if section > tolerated {
+			d.refuses(skipping{newCounter(), section, false}, fmt.Sprint("with ", section, " bytes"))
+		}
+		d.answers(skipping{newCounter(), section, section > tolerated}, "a", "2")
 	}
 }

@@ -189,10 +189,7 @@ func (w worker) Checkpoint(b state.Base, done func(c tob.Checkpoint, ok bool)) {
 
 func (w worker) Restore(b state.Base, done func()) {
 	w.run(done, func() error {
-		err := w.change(func() error {
-			defer w.logUnread()
-			return w.applier.state.Restore(b)
-		})
+		err := w.change(func() error { return w.applier.state.Restore(b) })
 		if err == nil {
 			w.log(b).Info("snapshot restored")
 			err = w.claimFolder()

@@ -20,7 +20,6 @@ const (
 	Snapshot  Kind = "snapshot"
 	Fetch     Kind = "fetch"
 	Removal   Kind = "removal"
-	Restore   Kind = "restore"
 	Digest    Kind = "digest"
 	Differs   Kind = "differs"
 	Disputed  Kind = "disputed"
@@ -35,7 +34,7 @@ const (
 // Kinds returns each Kind.
 func Kinds() []Kind {
 	return []Kind{
-		Snapshot, Fetch, Removal, Restore, Digest, Differs, Disputed, Version, Clock, TimeAhead, Files,
+		Snapshot, Fetch, Removal, Digest, Differs, Disputed, Version, Clock, TimeAhead, Files,
 		Variant, Quorums,
 	}
 }

@@ -154,7 +154,7 @@ func write(i state.Image) ([]byte, *finding) {
 
 // restore gives a machine an image, and compares it.
 func (r *reference) restore(m *specimen, i image) *finding {
-	if err := m.driven.Restore(whole.Reader(bytes.NewReader(i.bytes))); err != nil {
+	if err := whole.Restore(m.driven.Restore, bytes.NewReader(i.bytes)); err != nil {
 		mistake := Fails
 		if m.old != i.old {
 			mistake = MixesImages

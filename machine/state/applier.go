@@ -69,7 +69,6 @@ type Applier struct {
 	synced    synced
 	markBytes int
 	missing   string
-	unread    int64
 
 	batch    Batch
 	sums     []uint32 // After each entry of the last batch, until a Trail takes them.
@@ -262,21 +261,7 @@ func (a *Applier) Restore(b Base) error {
 	return a.trustMark()
 }
 
-// restoreMachine gives the machine the body of an image, and counts what it leaves. The rest is not read:
-// damage there must not fail a machine that skips a section on purpose.
+// restoreMachine gives the machine the body of an image.
 func (a *Applier) restoreMachine(body io.Reader, last tob.Position) error {
-	reader := whole.Reader(body)
-	err := guarded("Restore", &last, func() error { return a.machine.Restore(reader) })
-	if counted, counts := body.(interface{ Left() int64 }); counts && err == nil {
-		a.unread = counted.Left() + int64(whole.Ahead(reader))
-	}
-	return err
-}
-
-// TakeUnread returns how many bytes of its image the machine has not read in the last Restore. Further calls
-// return 0 until the next Restore.
-func (a *Applier) TakeUnread() int64 {
-	unread := a.unread
-	a.unread = 0
-	return unread
+	return guarded("Restore", &last, func() error { return whole.Restore(a.machine.Restore, body) })
 }

@@ -1,2 +1,3 @@
-// Package whole has the reader that Restore gets, both at a replica and in the checks of a machine.
+// Package whole gives Restore its reader, and checks that it has read its image. A replica and the checks of
+// a machine both use it.
 package whole

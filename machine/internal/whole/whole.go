@@ -2,13 +2,12 @@ package whole
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 )
 
-// Reader returns a reader that fills each slice unless from ends. It is an io.ByteScanner, so decoders such
-// as that of encoding/gob do not read ahead.
-func Reader(from io.Reader) io.Reader { return &reader{from, bufio.NewReader(from)} }
-
+// reader fills each slice unless from ends. It is an io.ByteScanner, so decoders such as that of encoding/gob
+// do not read ahead.
 type reader struct {
 	from     io.Reader // Unbuffered until a ReadByte, so that a slow Restore learns of Close at once.
 	buffered *bufio.Reader
@@ -29,11 +28,28 @@ func (r *reader) ReadByte() (byte, error) {
 
 func (r *reader) UnreadByte() error { return r.buffered.UnreadByte() }
 
-// Ahead returns how many bytes a result of Reader has taken from its source, and not yet passed on.
-func Ahead(of io.Reader) int {
-	r, isWhole := of.(*reader)
-	if !isWhole {
-		return 0
+// trailerBytes is how much of an image Restore may leave unread. A reader of tar may stop 1,535 bytes before
+// the end, and one of gzip before the checksum.
+const trailerBytes = 2 << 10
+
+// Restore calls that method of a machine with a reader of an image, and fails if it leaves more than a
+// trailer. An image tells what is left of it by a method Left() int64 or Len() int.
+func Restore(restore func(io.Reader) error, image io.Reader) error {
+	r := &reader{image, bufio.NewReader(image)}
+	if err := restore(r); err != nil {
+		return err
 	}
-	return r.buffered.Buffered()
+	unread := int64(r.buffered.Buffered())
+	switch image := image.(type) {
+	case interface{ Left() int64 }:
+		unread += image.Left()
+	case interface{ Len() int }:
+		unread += int64(image.Len())
+	}
+	if unread <= trailerBytes {
+		return nil
+	}
+	return fmt.Errorf("it has returned nil with %d bytes of the snapshot unread: let it return each error, "+
+		"such as that of Scanner.Err, and correct the cause; to skip a section, read it into io.Discard; "+
+		"the snapshot is intact", unread)
 }

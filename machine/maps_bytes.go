@@ -1,0 +1,141 @@
+package machine
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"hash/maphash"
+	"reflect"
+	"slices"
+	"sync"
+
+	"github.com/zeebo/xxh3"
+)
+
+// A copy of each []byte would double the memory of a store. So MapImage copies only the first few MiB, and
+// shares the rest with the machine. It sums the hashes of the slices while commands wait, and again as it
+// writes them. If the sums differ, Apply has changed some bytes, and the image fails.
+
+// changedInPlace has the types of the maps whose images have failed so. Later images copy all their bytes.
+var changedInPlace sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
+
+const (
+	// copiedBytes are always copied, so that the image of a small state never fails.
+	copiedBytes = 4 << 20
+	// sliceBytes are counted for each copied slice, because an allocation takes time.
+	sliceBytes = 256
+	// pieceBytes is how much of a large slice is copied at a time as it is written.
+	pieceBytes = 64 << 10
+)
+
+// extent is the address and the length of a slice that is not empty.
+type extent struct {
+	first  *byte
+	length int
+}
+
+func extentOf(b []byte) extent { return extent{&b[0], len(b)} }
+
+// byteSum adds up the hashes of slices, in any order.
+type byteSum struct {
+	seed maphash.Seed
+	sum  uint64
+}
+
+// add includes the extent, so that two slices cannot swap their bytes unnoticed.
+func (s *byteSum) add(b []byte, hash uint64) {
+	type hashed struct {
+		extent
+		hash uint64
+	}
+	s.sum += maphash.Comparable(s.seed, hashed{extentOf(b), hash})
+}
+
+// noter sees the slices while commands wait.
+type noter struct {
+	byteSum
+	copied int
+	shares bool // Some slice is not copied.
+}
+
+func newNoter() *noter { return &noter{byteSum: byteSum{seed: maphash.MakeSeed()}} }
+
+// note is the plan of a slice of bytes.
+func (n *noter) note(v reflect.Value) {
+	if v.Len() == 0 {
+		return
+	}
+	if after := n.copied + v.Len() + sliceBytes; after <= copiedBytes {
+		n.copied = after
+		v.SetBytes(bytes.Clone(v.Bytes()))
+	} else {
+		n.shares = true
+	}
+	n.add(v.Bytes(), xxh3.Hash(v.Bytes()))
+}
+
+// taker sees the slices as they are written. The hash and the writer get the same private copy, because a
+// look at the original would miss bytes that Apply changes meanwhile, and then changes back.
+type taker struct {
+	*bufio.Writer
+	byteSum
+	direct  bool            // The encoder hands each slice to Write as it is.
+	large   map[extent]bool // The slices of the present value that are left to Write.
+	scratch []byte          // The copies of the others.
+	piece   []byte
+}
+
+func newTaker(w *bufio.Writer, seed maphash.Seed, direct bool) *taker {
+	return &taker{Writer: w, byteSum: byteSum{seed: seed}, direct: direct, large: map[extent]bool{}}
+}
+
+// next forgets the slices of the last value.
+func (t *taker) next() {
+	t.scratch = t.scratch[:0]
+	clear(t.large)
+}
+
+// take is the plan of a slice of bytes.
+func (t *taker) take(v reflect.Value) {
+	switch b := v.Bytes(); {
+	case len(b) > pieceBytes && t.direct:
+		t.large[extentOf(b)] = true
+	case len(b) > 0:
+		t.scratch = append(t.scratch, b...)
+		v.SetBytes(t.scratch[len(t.scratch)-len(b):])
+		t.add(b, xxh3.Hash(v.Bytes()))
+	}
+}
+
+// Write copies a large slice piece by piece.
+func (t *taker) Write(b []byte) (n int, err error) {
+	if len(b) <= pieceBytes || !t.large[extentOf(b)] {
+		return t.Writer.Write(b)
+	}
+	hash := xxh3.New()
+	for piece := range slices.Chunk(b, pieceBytes) {
+		t.piece = append(t.piece[:0], piece...)
+		_, _ = hash.Write(t.piece) // A hash never fails.
+		written, err := t.Writer.Write(t.piece)
+		n += written
+		if err != nil {
+			return n, err
+		}
+	}
+	t.add(b, hash.Sum64())
+	return n, nil
+}
+
+// copiesBytes reports whether an image of a type of maps has failed, because its bytes have changed.
+func copiesBytes(m reflect.Type) bool {
+	_, changed := changedInPlace.Load(m)
+	return changed
+}
+
+// refuseChangedBytes fails an image, and makes the later ones of its type copy their bytes.
+func refuseChangedBytes(m reflect.Type) error {
+	changedInPlace.Store(m, nil)
+	return fmt.Errorf("machine: bytes in a %v have changed in place while its snapshot was written: try "+
+		"again, because this process copies them from now on; to save that memory, let Apply replace a "+
+		"[]byte instead of changing it", m)
+}

@@ -1,0 +1,280 @@
+package machine
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"math/big"
+	"reflect"
+	"slices"
+
+	"github.com/vmihailenco/msgpack/v5"
+	"github.com/vmihailenco/msgpack/v5/msgpcode"
+)
+
+// The library skips a field that it does not know, and cuts a number that is too large. So RestoreMap reads
+// each entry a second time, and compares it with the present types. The library still does all decoding.
+
+// recorder keeps the bytes that a decoder takes, while it is on.
+type recorder struct {
+	*bufio.Reader
+	on    bool
+	taken []byte
+}
+
+// begin drops the bytes that it has kept.
+func (r *recorder) begin(on bool) {
+	r.on = on
+	r.taken = r.taken[:0]
+}
+
+func (r *recorder) Read(p []byte) (int, error) {
+	n, err := r.Reader.Read(p)
+	if r.on {
+		r.taken = append(r.taken, p[:n]...)
+	}
+	return n, err
+}
+
+func (r *recorder) ReadByte() (byte, error) {
+	b, err := r.Reader.ReadByte()
+	if r.on && err == nil {
+		r.taken = append(r.taken, b)
+	}
+	return b, err
+}
+
+func (r *recorder) UnreadByte() error {
+	r.taken = r.taken[:max(0, len(r.taken)-1)]
+	return r.Reader.UnreadByte()
+}
+
+// fit decodes the keys and values of an image, and collects how they differ from their types.
+type fit struct {
+	in      recorder
+	first   *msgpack.Decoder // It reads in.
+	unread  bytes.Reader
+	second  *msgpack.Decoder // It reads unread, which has what first has taken.
+	types   map[reflect.Type]*storedType
+	within  string // The field that second reads.
+	last    string // The last field that second has begun.
+	name    []byte // The last name of a field.
+	cut     error  // The first number that does not fit.
+	unknown bool   // The second look at some entry has failed, so a field may only seem to be absent.
+}
+
+func newFit(r *bufio.Reader) *fit {
+	f := &fit{in: recorder{Reader: r}, types: map[reflect.Type]*storedType{}}
+	f.first = msgpack.NewDecoder(&f.in)
+	f.second = msgpack.NewDecoder(&f.unread)
+	return f
+}
+
+// decode reads a key or a value into a pointer.
+func (f *fit) decode(into any, at site) error {
+	f.in.begin(!isText(at.Type))
+	err := decodeInto(f.first, into)
+	if !f.in.on {
+		return err
+	}
+	f.unread.Reset(f.in.taken)
+	f.within = at.name
+	f.last = at.name
+	if !succeeds(func() bool { return f.value(at.Type) == nil }) {
+		f.unknown = true
+	}
+	if err != nil {
+		return fmt.Errorf("at %s: %w", f.last, err) // Both looks end at the same byte.
+	}
+	return f.cut
+}
+
+// decodeInto turns a panic into an error. The library panics if it finds nil in place of a time, as after a
+// change from *time.Time.
+func decodeInto(d *msgpack.Decoder, into any) (err error) {
+	defer func() {
+		if why := recover(); why != nil {
+			err = fmt.Errorf("the stored value does not fit its type (%v): keep the earlier type", why)
+		}
+	}()
+	return d.Decode(into)
+}
+
+// checkNames refuses a renamed field, once all entries are decoded.
+func (f *fit) checkNames() error {
+	if f.unknown {
+		return nil
+	}
+	return checkRenamed(f.types)
+}
+
+func (f *fit) typeOf(t reflect.Type) *storedType {
+	s := f.types[t]
+	if s == nil {
+		s = newStoredType(t)
+		f.types[t] = s
+	}
+	return s
+}
+
+// isText reports whether a type is a string or bytes. These have no fields and no numbers.
+func isText(t reflect.Type) bool {
+	return t.Kind() == reflect.String || t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8
+}
+
+func (f *fit) value(t reflect.Type) error {
+	code, err := f.second.PeekCode()
+	if err != nil {
+		return err
+	}
+	s := f.typeOf(t)
+	isMap := msgpcode.IsFixedMap(code) || code == msgpcode.Map16 || code == msgpcode.Map32
+	isList := msgpcode.IsFixedArray(code) || code == msgpcode.Array16 || code == msgpcode.Array32
+	isInteger := msgpcode.IsFixedNum(code) || code >= msgpcode.Uint8 && code <= msgpcode.Int64
+	switch kind := t.Kind(); {
+	case s.several:
+		return f.second.DecodeValue(reflect.New(t).Elem())
+	case s.coded:
+		return f.second.Skip()
+	case kind == reflect.Pointer && code != msgpcode.Nil:
+		return f.value(t.Elem())
+	case isInteger && kind >= reflect.Int && kind <= reflect.Float64:
+		return f.number(t, code)
+	case isMap && kind == reflect.Struct:
+		return f.namedFields(s)
+	case isMap && kind == reflect.Map:
+		return f.entries(t)
+	case isList && kind == reflect.Struct:
+		return f.unnamedFields(s)
+	case isList && (kind == reflect.Slice || kind == reflect.Array):
+		return f.elements(t)
+	default:
+		return f.second.Skip()
+	}
+}
+
+func (f *fit) entries(t reflect.Type) error {
+	n, err := f.second.DecodeMapLen()
+	for ; n > 0 && err == nil; n-- {
+		if err = f.value(t.Key()); err == nil {
+			err = f.value(t.Elem())
+		}
+	}
+	return err
+}
+
+func (f *fit) elements(t reflect.Type) error {
+	n, err := f.second.DecodeArrayLen()
+	for ; n > 0 && err == nil; n-- {
+		err = f.value(t.Elem())
+	}
+	return err
+}
+
+// number checks that a stored integer has the same value in a type.
+func (f *fit) number(t reflect.Type, code byte) error {
+	n, err := f.second.DecodeInt64()
+	if err != nil || f.cut != nil {
+		return err
+	}
+	huge := n < 0 && code == msgpcode.Uint64
+	if isExact(t, n, huge) {
+		return nil
+	}
+	shown := any(n)
+	if huge {
+		shown = uint64(n)
+	}
+	f.cut = fmt.Errorf("%s is %d, which does not fit its type %v: give it the earlier type again, "+
+		"or a wider one", f.within, shown, t)
+	return nil
+}
+
+// isExact reports whether a type of numbers has an integer. A huge one is uint64(n), and exceeds each int64.
+func isExact(t reflect.Type, n int64, huge bool) bool {
+	if t.Kind() >= reflect.Uint && t.Kind() <= reflect.Uintptr {
+		return (n >= 0 || huge) && !t.OverflowUint(uint64(n))
+	}
+	if huge { // The library takes it for a negative number, also on the way to a float.
+		return false
+	}
+	switch t.Kind() {
+	case reflect.Float32:
+		_, accuracy := new(big.Float).SetInt64(n).Float32()
+		return accuracy == big.Exact
+	case reflect.Float64:
+		_, accuracy := new(big.Float).SetInt64(n).Float64()
+		return accuracy == big.Exact
+	default:
+		return !t.OverflowInt(n)
+	}
+}
+
+// unnamedFields reads a struct with the option as_array. The library has counted its fields.
+func (f *fit) unnamedFields(s *storedType) error {
+	n, err := f.second.DecodeArrayLen()
+	for i := 0; i < min(n, len(s.written)) && err == nil; i++ {
+		err = f.field(s.written[i])
+	}
+	return err
+}
+
+func (f *fit) namedFields(s *storedType) error {
+	if s.lost == nil {
+		s.lost = map[string][]byte{}
+	}
+	n, err := f.second.DecodeMapLen()
+	for ; n > 0 && err == nil; n-- {
+		if err = f.readName(); err != nil {
+			return err
+		}
+		if m := s.read[string(f.name)]; m != nil {
+			err = f.field(m)
+		} else {
+			err = f.fieldless(s, string(f.name))
+		}
+	}
+	return err
+}
+
+// readName reads the name of a field, without an allocation.
+func (f *fit) readName() error {
+	n, err := f.second.DecodeBytesLen()
+	if err != nil {
+		return err
+	}
+	n = min(max(n, 0), f.unread.Len())
+	f.name = slices.Grow(f.name[:0], n)[:n]
+	return f.second.ReadFull(f.name)
+}
+
+func (f *fit) field(m *member) error {
+	outer := f.within
+	f.within = m.at.name
+	f.last = m.at.name
+	m.found = true
+	err := f.value(m.at.Type)
+	f.within = outer
+	return err
+}
+
+// fieldless reads a stored value that no field takes.
+func (f *fit) fieldless(s *storedType, name string) error {
+	if s.lost[name] != nil || slices.Contains(s.dropped, name) {
+		return f.second.Skip()
+	}
+	raw, err := f.second.DecodeRaw()
+	if err == nil && !isEncodedZero(raw) {
+		s.lost[name] = raw
+	}
+	return err
+}
+
+// isEncodedZero reports whether a value is nil, 0, false, or an empty string, map or list.
+func isEncodedZero(raw []byte) bool {
+	zeros := []string{
+		encodedNil, emptyBytes, "\x00", "\xc2", "\xa0", "\x80", "\x90",
+		"\xca\x00\x00\x00\x00", "\xcb\x00\x00\x00\x00\x00\x00\x00\x00",
+	}
+	return slices.Contains(zeros, string(raw))
+}
