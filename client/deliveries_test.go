@@ -137,7 +137,7 @@ func TestAClientReadsOnlyItsFirstCluster(t *testing.T) {
 		require.Equal(t, "old", got)
 
 		behind.Store(named(name, "new"))
-		for _, from := range []tob.Position{{}, {Instance: 1, Offset: 1}} { // A new beginning changes nothing.
+		for _, from := range []tob.Position{{}, {Instance: 1, Offset: 1}} { // Also from the start.
 			got, err = readAll(c.Deliveries(t.Context(), from, false))
 			require.ErrorContains(t, err, refusal)
 			require.Empty(t, got)

@@ -172,7 +172,8 @@ func (m *Member) deliveries(w http.ResponseWriter, r *http.Request) {
 	defer stop()
 	control, encode := http.NewResponseController(w), msgpack.NewEncoder(w)
 	// An offset beyond the last message of an instance means the next instance, as at a process.
-	first := int(min(from.Instance-1, math.MaxInt32/perInstance-1))*perInstance + min(int(from.Offset), perInstance)
+	earlier := int(min(from.Instance-1, math.MaxInt32/perInstance-1)) // The product must not overflow.
+	first := earlier*perInstance + min(int(from.Offset), perInstance)
 	end := len(m.cluster.Log())
 	for i := first; control.Flush() == nil && (follow || i < end); i++ {
 		found, ok := m.from(i, gone)
