@@ -188,6 +188,8 @@ linters:
             - paxon/consensus/commands$
             - paxon/register/proven$
             - paxon/omega/views$
+            - paxon/tob/frame$
+            - paxon/tob/members$
             - paxon/tob$
             - paxon/seasons
             - paxon/sim

@@ -83,5 +83,6 @@ func TestPlots(t *testing.T) {
 		})
 	}
 	settings := Dimensions{Processes: []int{3, 5}, Sizes: []int{16}, Outstandings: []int{1}}.Settings()
-	require.ErrorIs(t, pictured(settings).Draw(filepath.Join(t.TempDir(), "missing"), plot.Style{}), os.ErrNotExist)
+	missing := filepath.Join(t.TempDir(), "missing")
+	require.ErrorIs(t, pictured(settings).Draw(missing, plot.Style{}), os.ErrNotExist)
 }

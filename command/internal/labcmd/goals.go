@@ -61,7 +61,8 @@ func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, 
 		names = append(names, student[:at], student[at+1:])
 	}
 	for _, name := range names {
-		if r = judge.Lab6(judge.Options{}, labs.GoalOf(key, name), s.schedule); r.Verdict.Passed || student == "" {
+		r = judge.Lab6(judge.Options{}, labs.GoalOf(key, name), s.schedule)
+		if r.Verdict.Passed || student == "" {
 			return r, nil
 		}
 	}

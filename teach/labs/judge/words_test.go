@@ -47,7 +47,8 @@ func TestAStudentsTextStays(t *testing.T) {
 	assert.Contains(t, r.Verdict.Text, ownText)
 	assert.Contains(t, r.Picture, "Accept 1: X")
 
-	r = judge.Lab6(judge.Options{}, labs.Goal{}, strings.Replace(solution(t, labs.All()[5]), "vY", "vcopy", 1))
+	renamed := strings.Replace(solution(t, labs.All()[5]), "vY", "vcopy", 1)
+	r = judge.Lab6(judge.Options{}, labs.Goal{}, renamed)
 	assert.True(t, r.Verdict.Passed)
 	assert.Contains(t, r.Picture, "2: copy")
 	assert.NotContains(t, r.Picture, "acceptor")
@@ -56,7 +57,8 @@ func TestAStudentsTextStays(t *testing.T) {
 // The vocabulary changes the verdict, and nothing that a grade has.
 func TestWords(t *testing.T) {
 	answer := strings.Replace(solution(t, labs.All()[5]), "=41", "=36", 1)
-	usual, paper := judge.Lab6(judge.Options{}, labs.Goal{}, answer), judge.Lab6(judge.Options{Words: tell.Paper}, labs.Goal{}, answer)
+	usual := judge.Lab6(judge.Options{}, labs.Goal{}, answer)
+	paper := judge.Lab6(judge.Options{Words: tell.Paper}, labs.Goal{}, answer)
 	assert.Contains(t, usual.Verdict.Text, "An acceptor breaks its promise")
 	assert.Contains(t, usual.Picture, "Prepare")
 	assert.Contains(t, paper.Verdict.Text, "A copy breaks its promise")
