@@ -44,7 +44,7 @@
 //
 // Assumptions: fsync is durable, and a rename is atomic, except as "Marks" says. NFS needs a server with
 // stable storage, and should be mounted with vers=4.2,hard,lookupcache=none. On Linux, a disk fails if it is
-// mounted with nocto, or by NFS 3 without lookupcache=none. The caller bounds how many operations wait for a
+// mounted with nocto, or without lookupcache=none. The caller bounds how many operations wait for a
 // disk: some for each open instance, and one that looks for decisions. Linux opens the files without
 // delegations, so no process waits for a machine that has died. Other clients, and NFS 4.0, need a server
 // that gives none: on Linux, fs.leases-enable=0.
@@ -74,9 +74,8 @@
 //     the last finished write. If neither is there, the disk fails.
 //  4. A writer makes a missing last rename before it writes the temporary file again.
 //
-// A block that is written only once has a mark too. With default options, Linux may cache the absence of a
-// name for too long if some program tries to open it while it is made. The mark then fails the disk for that
-// client, unless the program has tried to open the mark as well. With lookupcache=none, nothing is cached.
+// A block that is written only once has a mark too. Marks rely on lookupcache=none. Otherwise Linux may cache
+// the absence of a block and of its mark for too long, if some program tries to open them while they are made.
 //
 // A floor needs no mark, because a missing floor only keeps blocks. A new disk.json is prepared in the
 // directory of a process, and readers take it from there while the disk has none.

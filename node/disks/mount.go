@@ -25,15 +25,14 @@ func checkMount(disk *os.Root) error {
 
 // checkOptions refuses the options with which an NFS client may call a block absent after it was written.
 func checkOptions(path string, options []string) error {
-	// Before NFS 4, a client notices a changed directory by its time, which two changes may share.
-	comparesTimes := slices.Contains(options, "vers=2") || slices.Contains(options, "vers=3")
-	cachesNames := !slices.Contains(options, "lookupcache=none")
 	var flaw string
 	switch {
+	case options == nil: // They are unknown.
+		return nil
 	case slices.Contains(options, "nocto"):
 		flaw = "with nocto"
-	case comparesTimes && cachesNames:
-		flaw = "by NFS 3 or older without lookupcache=none"
+	case !slices.Contains(options, "lookupcache=none"): // Each version may remember a missing name too long.
+		flaw = "without lookupcache=none"
 	default:
 		return nil
 	}

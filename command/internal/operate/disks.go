@@ -22,8 +22,8 @@ func newDisksCommand() *cobra.Command {
 		Long: `Processes of a variant with summer keep their decisions on disks that all of
 them share. Such a disk is a directory on a storage network or an NFS server, or
 for a trial on one machine. Mount NFS with vers=4.2,hard,lookupcache=none, and
-export it with sync. A disk fails if it is mounted with nocto, or by NFS 3
-without lookupcache=none.
+export it with sync. A disk fails if it is mounted with nocto, or without
+lookupcache=none.
 
 Never restore a shared disk from a copy: it would forget its votes. Replace it.
 
