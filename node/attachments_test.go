@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/node/link"
-	"paxon/process"
 	"paxon/seasons/catalog"
 )
 
@@ -36,13 +35,13 @@ func unopened(t *testing.T, c Config) *Node {
 
 func TestTheAttachmentsOfAVariant(t *testing.T) {
 	for want, c := range map[string]Config{
-		"admission pledge lives":                 {Variant: "winter"},
-		"admission pledge reminders":             {Variant: "fall+spring"},
-		"admission pledge reminders roles":       {Variant: "roles=pal.pal.a"},
-		"admission pledge reminders founding":    {Variant: "quorums=3:1"},
-		"admission pledge reminders sharedDisks": {Variant: "summer"},
-		"admission pledge reminders memoryDisks": {Variant: "summer", Memory: "segments"},
-		"admission pledge reminders rowTable":    {Variant: "table", Memory: "segments"},
+		"admission pledge lives":       {Variant: "winter"},
+		"admission pledge":             {Variant: "fall+spring"},
+		"admission pledge roles":       {Variant: "roles=pal.pal.a"},
+		"admission pledge founding":    {Variant: "quorums=3:1"},
+		"admission pledge sharedDisks": {Variant: "summer"},
+		"admission pledge memoryDisks": {Variant: "summer", Memory: "segments"},
+		"admission pledge rowTable":    {Variant: "table", Memory: "segments"},
 	} {
 		var all []string
 		for _, a := range unopened(t, c).attachments {
@@ -53,14 +52,12 @@ func TestTheAttachmentsOfAVariant(t *testing.T) {
 	}
 }
 
-// Processes of different builds compare this text, so it never changes. An auxiliary is not reminded.
+// Processes of different builds compare this text, so it never changes.
 func TestWhatRolesAddToAGreeting(t *testing.T) {
 	n := unopened(t, Config{Variant: "cheap", Process: 1})
 	c := link.Config{Variant: "cheap,"}
-	c.Introduce = func(process.ID) link.Introduction { return link.Introduction{Stable: 7} }
 	attached[*roles](t, n).links(&c)
 	require.Equal(t, fmt.Sprint("cheap, checkpoint-batches=", n.options.Limits.CheckpointBatches), c.Variant)
-	require.Equal(t, []uint64{0, 7}, []uint64{c.Introduce(2).Stable, c.Introduce(3).Stable})
 }
 
 // A correct leader with other limits would be taken for faulty.

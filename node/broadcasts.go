@@ -65,6 +65,9 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	case digest.Configured:
 		l.order.hearConfigured(from, m)
 		return
+	case report.Durable:
+		l.marks.hear(from, p.From, m)
+		return
 	case report.Receiving:
 		l.progress.moving = true
 		return

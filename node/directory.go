@@ -17,7 +17,7 @@ import (
 const startTime = 4 * time.Second
 
 // LostDirectoryError is why a process has stopped: its directory does not hold all promises that it has made.
-// It is another one than a peer has first seen, or an older copy than a peer has last seen. With a
+// It is another one than a peer has first seen, or an older copy than a peer has last heard from. With a
 // Byzantine variant, more peers must say so than may lie.
 type LostDirectoryError struct {
 	// Directory is the name of the directory that the process has now.
@@ -49,19 +49,6 @@ func (e *strangerError) Error() string {
 
 // Is makes the error a link.ErrUnknown.
 func (e *strangerError) Is(target error) bool { return target == link.ErrUnknown }
-
-// copyError is why a process stops: a peer has talked to it on another copy of its directory.
-type copyError struct {
-	process, peer process.ID
-	seen          process.Incarnation // The start that the peer has seen.
-	do            string              // What to do.
-}
-
-func (e *copyError) Error() string {
-	return fmt.Sprintf("node: %v has come with another copy of its directory, such as an older one: %v has "+
-		"talked to it in start %d, which this copy does not have: a process must not forget what it has "+
-		"promised: %s", e.process, e.peer, e.seen, e.do)
-}
 
 // MembersError is why two processes refuse each other: their lists of peers differ.
 type MembersError struct {
@@ -99,24 +86,13 @@ func (r *running) recognize(
 		return &strangerError{process: p, came: directory, expected: first, do: do(p)}
 	}
 	c.Introduce = func(to process.ID) link.Introduction {
-		_, last := r.storage.Seen(to)
-		return link.Introduction{Members: members, Lot: r.storage.Start().Lot, Seen: link.Start(last)}
+		return r.remind(to, link.Introduction{Members: members, Lot: r.storage.Start().Lot})
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
 		if members != "" && i.Members != "" && i.Members != members {
 			return &MembersError{Process: r.id, Peer: p, Members: members, Came: i.Members}
 		}
-		if r.storage.Had(storage.Start(i.Seen)) {
-			return nil
-		}
-		err := &copyError{process: r.id, peer: p, seen: i.Seen.Incarnation, do: do(r.id)}
-		if r.liars > 0 { // Deny would store the word of one peer, which may name a future start.
-			r.accused(p, err)
-			return err
-		}
-		denied := errors.Join(err, r.storage.Deny(storage.Start(i.Seen)))
-		r.accused(p, denied)
-		return denied
+		return r.judgeCopy(p, i, do(r.id))
 	}
 	c.Met = func(p process.ID, directory string, s link.Start) error {
 		if directory != "" { // Some builds send none for variants without stable storage.

@@ -122,7 +122,6 @@ package node
 //
 //	attachment   of a variant with    what it does
 //	admission    no liars             greetings follow the configurations
-//	reminders    stable storage       greetings find out a snapshot of a running process's disk
 //	roles        Roles                only learners serve deliveries; edits name auxiliaries
 //	sharedDisks  Disks                Host.Disks from Config.Disks; edits of the disks
 //	memoryDisks  Disks, in memory     Host.Memory from Config.Memory
@@ -146,17 +145,18 @@ package node
 //
 // # Directories stay
 //
-// A process must not forget what it has promised. So its peers remember two things of it, durably: the name
-// of its directory, and its last start that they have talked to. Each directory and each start draws a random
-// name.
+// A process must not forget what it has promised. So its peers remember three things of it, durably: the name
+// of its directory, its last start that they have talked to, and its last mark, which says how far its log
+// was durable. Each directory and each start draws a random name.
 //
 //	it comes with                      it is found out because
 //	another directory                  a peer knows another name, and refuses the process
 //	an older copy                      a peer tells of a start that this copy does not have
-//	a snapshot of the disk, taken      a peer tells that the process had delivered more durably
+//	a snapshot of the disk, taken      a peer tells a mark that lies beyond the end of its log
 //	while the process ran
 //
-// In each case the process stops with a *LostDirectoryError, which says what to do. These checks have gaps,
+// In each case the process stops with a *LostDirectoryError, which says what to do. A copy then stays out,
+// also after a restart, until the peer that has found it out accepts it. These checks have gaps,
 // which can break agreement: see "The rules that protect your data" in docs/operations.md. So never restore
 // a directory from a backup. A peer that knows another name may itself be left over from an earlier cluster.
 // So it stops a process that has worked in a quorum only if it has a quorum too.

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"errors"
 	"strings"
 	"testing"
 
@@ -11,16 +10,6 @@ import (
 	"paxon/process"
 	"paxon/seasons"
 )
-
-func TestAPeerThatRemembersProgressIsRefusedForOtherReasons(t *testing.T) {
-	_, n := lonely(t, nil)
-	refusal := errors.New("other founders")
-	c := link.Config{Judge: func(process.ID, link.Introduction) error { return refusal }}
-	attached[*reminders](t, n).links(&c)
-	for stable := range uint64(2) {
-		require.ErrorIs(t, c.Judge(2, link.Introduction{Stable: stable}), refusal)
-	}
-}
 
 // Two greetings with different directories may both pass Recognize, before either is stored.
 func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {

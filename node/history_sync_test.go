@@ -28,8 +28,10 @@ func TestTheLastDeliveryCostsOneFsyncAndThenNothing(t *testing.T) {
 		before := fsyncsOfTheFirst(t, c)
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		require.Equal(t, before+1, fsyncsOfTheFirst(t, c))
+		require.NoError(t, wait.For(t.Context(), markTime)) // The process stores the last marks of its peers.
 		written := c.Written(1)
 		require.NoError(t, wait.For(t.Context(), time.Minute))
+		require.Equal(t, before+1, fsyncsOfTheFirst(t, c))
 		require.Equal(t, written, c.Written(1))
 	})
 }

@@ -15,6 +15,7 @@ type loop struct {
 	store   *store       // Nil for variants that do not recover.
 	card    *memory.Card // Nil without segments.
 	hosted  hosted
+	marks   *marks
 	// atATime is after how many packets the guards are evaluated within an iteration, 0 for only at its end.
 	// A process may read more instances at a time than a leader may have open. There would be no room for the
 	// last ones, because the first are not delivered yet. No process would send them again.

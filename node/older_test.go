@@ -104,7 +104,6 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, "fall+spring", func(config *Config) {
 		config.Storage.FS = vfs.NewCrashableMem()
-		config.Options.Limits.CheckpointBytes = 1
 	})
 	c.open()
 	sent := c.load("before", 1, 2)
@@ -112,11 +111,12 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	disk, ok := config.Storage.FS.(*vfs.MemFS)
 	require.True(t, ok)
 	copied := disk.CrashClone(vfs.CrashCloneCfg{})
-	next := c.status(3).NextBatch
+	sent += c.load("meanwhile", 1, 5)
+	later := c.nodes[3].storage.Mark().End
 	sent += c.load("after", 1, 5)
 	for _, id := range []process.ID{1, 2} {
-		told := &attached[*reminders](t, c.nodes[id]).durable[3]
-		require.Eventually(t, func() bool { return told.Load() > uint64(next) }, guard, time.Millisecond)
+		told := func() bool { return c.nodes[id].storage.MarkOf(3).End > later }
+		require.Eventually(t, told, guard, time.Millisecond)
 	}
 	c.close(3)
 	config.Storage.FS = copied
@@ -124,7 +124,7 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	c.open(3)
 	lost := c.nodes[3]
 	delete(c.nodes, 3)
-	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "below instance", "replace 3")
+	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "in start 1", "replace 3")
 	config.Storage.FS = disk
 	c.configs[3] = config
 	c.open(3)

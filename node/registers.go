@@ -15,6 +15,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/internal/deep"
+	"paxon/internal/report"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -61,6 +62,9 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 	switch m := p.Body.(type) {
 	case incomplete: // A heartbeat may wait behind it.
 		delete(l.quiet, from)
+		return
+	case report.Durable:
+		l.marks.hear(from, p.From, m)
 		return
 	case caspaxos.Behind:
 		if m.Epoch >= l.parts.Configuration().Epoch { // A peer that stays behind is of no use to a quorum.
@@ -152,7 +156,7 @@ func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
 
 // start builds the process on its open storage, and runs it.
 func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
-	packets, err := wire.New(r.config.codec(), anys(caspaxos.Messages())...)
+	packets, err := wire.New(r.config.codec(), append(anys(caspaxos.Messages()), report.Durable{})...)
 	if err != nil {
 		return err
 	}
@@ -162,6 +166,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		quiet: map[process.ID]int{},
 	}
 	r.loop.hosted = r.loop
+	r.loop.marks = newMarks(r.running, variant)
 	if variant.Recovers {
 		r.loop.store = newStore(r.storage, records, r.inbox.post, r.now)
 		r.loop.store.pace, r.loop.store.records = newPace(r.log, r.now), r.storage.Stats().Records
@@ -277,6 +282,7 @@ func (r *Registers) connected(p process.ID) {
 		if r.metAllPeers() {
 			r.loop.parts.RecordFounding()
 		}
+		r.loop.marks.connected(p)
 		r.beat(p)
 		r.loop.parts.Reconnected(p)
 	})

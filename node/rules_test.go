@@ -16,21 +16,12 @@ import (
 	"paxon/node/backup"
 	"paxon/node/link"
 	"paxon/node/storage"
-	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons/catalog"
 	"paxon/tob"
 	"paxon/wire"
 )
-
-// A late heartbeat must not hide that a peer has come back with an older directory.
-func TestTheDurableProgressOfAPeerNeverFalls(t *testing.T) {
-	var r reminders
-	r.heard(2, omega.Progress{Stable: 9})
-	r.heard(2, omega.Progress{Stable: 4})
-	require.EqualValues(t, 9, r.durable[2].Load())
-}
 
 func TestAProcessIsCurrentWithABareMajority(t *testing.T) {
 	s := Status{Process: 1, NextBatch: 5, Peers: []Peer{{ID: 2, Next: 5}, {ID: 3, Next: 6}}}

@@ -29,14 +29,6 @@ func newRoles(n *Node, of *seasons.Roles) *roles {
 // of other processes: see tob.Limits.RemoteAhead.
 func (r *roles) links(c *link.Config) {
 	c.Variant += fmt.Sprintf(" checkpoint-batches=%d", r.node.options.Limits.CheckpointBatches)
-	introduce := c.Introduce
-	c.Introduce = func(to process.ID) link.Introduction {
-		i := introduce(to)
-		if r.of.Assists(to) { // An auxiliary does not store the floor that it reports.
-			i.Stable = 0
-		}
-		return i
-	}
 }
 
 func (r *roles) adaptEdit(e *tob.Edit) error {

@@ -64,3 +64,12 @@ type Receiving struct{}
 
 // WireTag makes Receiving an added type, which earlier builds are not sent (docs/formats.md).
 func (Receiving) WireTag() uint16 { return 3002 }
+
+// Durable is DURABLE, which hosts exchange: the sender's log is durable up to the byte End of a segment.
+type Durable struct {
+	Segment uint32
+	End     int64
+}
+
+// WireTag makes Durable an added type, which earlier builds are not sent (docs/formats.md).
+func (Durable) WireTag() uint16 { return 3020 }

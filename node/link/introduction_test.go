@@ -110,3 +110,9 @@ func TestTheBackupOfAnIntroduction(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "7/000000ab", c.Backup)
 }
+
+func TestTheMarkOfAnIntroduction(t *testing.T) {
+	c, err := decodeCard([]byte(`{"stable":9,"durable":{"incarnation":2,"segment":3,"end":400}}`))
+	require.NoError(t, err)
+	require.Equal(t, Mark{Incarnation: 2, Segment: 3, End: 400}, c.Durable)
+}

@@ -36,6 +36,7 @@ type forcer struct {
 	writing bool    // Some goroutine uses the log.
 	closing bool
 	stats   Stats
+	forced  watermark // That of the log, for other goroutines.
 	ended   chan struct{}
 	current []*work // What the goroutine has taken from the queue.
 }

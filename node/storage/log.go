@@ -48,6 +48,8 @@ type forcedLog struct {
 	inRecord bool // A record of w is open.
 	// smallForces is how many bytes of the active segment came with small forces, or before this start.
 	smallForces int64
+	// forced is the watermark at the last force of this start. A segment that was begun since may be lost.
+	forced watermark
 
 	fsyncs   fsyncTimer
 	progress *progress
@@ -192,6 +194,7 @@ func (l *forcedLog) sync() error {
 		l.smallForces += forced
 	}
 	l.w.synced = l.w.position()
+	l.forced = l.watermark()
 	if !l.headerPending {
 		if l.checkpoint {
 			l.onDurable(l.watermark(), false)

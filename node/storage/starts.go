@@ -3,6 +3,7 @@ package storage
 import (
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"iter"
 	"maps"
 	"os"
@@ -19,6 +20,9 @@ const (
 	maxStarts = 256
 	// lotLength is the length of a Lot, in characters of 5 bits.
 	lotLength = 13
+	// startsFormat is the format of starts.json. Earlier releases write no number. They read this format, and
+	// drop its ends, marks and accusers when they write the file.
+	startsFormat = 1
 )
 
 // Start is one start of a process.
@@ -35,17 +39,24 @@ type starts struct {
 	path    string
 	writing chan struct{}              // A lock. A mutex would stop virtual time beside a stalled disk.
 	file    atomic.Pointer[startsFile] // Its content. It is replaced, never changed.
+	heard   heardMarks
 }
 
 // startsFile is the content of starts.json.
 type startsFile struct {
+	Format int `json:"format,omitempty"`
 	// Own has the tokens of the last starts on this directory. Peers has the last start of each other
 	// process that this one has talked to.
 	Own   map[process.Incarnation]string `json:"own"`
 	Peers map[process.ID]Start           `json:"peers"`
 	// Strange has starts of this process that were not on this directory. A peer has talked to them.
-	Strange  []Start `json:"strange,omitempty"`
-	Checksum string  `json:"checksum"` // Of this file without it.
+	Strange []Start `json:"strange,omitempty"`
+	// Ends has where the log has ended after each earlier start. Marks has the last mark of each peer.
+	Ends  []Mark              `json:"ends,omitempty"`
+	Marks map[process.ID]Mark `json:"marks,omitempty"`
+	// Accusers have proved this directory outdated, each by a start of this process or by a mark of that start.
+	Accusers map[process.ID]process.Incarnation `json:"accusers,omitempty"`
+	Checksum string                             `json:"checksum"` // Of this file without it.
 }
 
 // startsRemedy says what to do about a damaged file.
@@ -60,18 +71,26 @@ func openStarts(fs vfs.FS, path string) (*starts, error) {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, withRemedy(err, startsRemedy)
 	}
+	if f.Format > startsFormat {
+		return nil, fmt.Errorf("storage: %s has format %d, expected at most %d: run the build that has "+
+			"written it", path, f.Format, startsFormat)
+	}
+	s.heard.of = map[process.ID]Mark{}
+	maps.Copy(s.heard.of, f.Marks)
 	s.file.Store(&f)
 	return s, nil
 }
 
-// change changes a copy of the content, and makes it durable before it returns. The caller has locked
-// writing.
+// change changes a copy of the content, and makes it durable before it returns. It adds the newest marks.
+// The caller has locked writing.
 func (s *starts) change(by func(*startsFile)) error {
 	old := s.file.Load()
 	f := startsFile{
 		Own: map[process.Incarnation]string{}, Peers: map[process.ID]Start{},
-		Strange: slices.Clone(old.Strange),
+		Strange: slices.Clone(old.Strange), Ends: slices.Clone(old.Ends), Marks: s.heard.all(),
+		Accusers: map[process.ID]process.Incarnation{}, Format: startsFormat,
 	}
+	maps.Copy(f.Accusers, old.Accusers)
 	maps.Copy(f.Own, old.Own)
 	maps.Copy(f.Peers, old.Peers)
 	by(&f)
@@ -82,8 +101,9 @@ func (s *starts) change(by func(*startsFile)) error {
 	return nil
 }
 
-// begin draws the token of a start. It is durable before any other process hears of the start.
-func (s *starts) begin(i process.Incarnation) error {
+// begin draws the token of a start. It is durable before any other process hears of the start. The start
+// has found the log to end at a watermark.
+func (s *starts) begin(i process.Incarnation, found watermark) error {
 	s.writing <- struct{}{}
 	defer func() { <-s.writing }()
 	return s.change(func(f *startsFile) {
@@ -91,14 +111,22 @@ func (s *starts) begin(i process.Incarnation) error {
 		for _, old := range slices.Sorted(maps.Keys(f.Own))[:max(len(f.Own)-maxStarts, 0)] {
 			delete(f.Own, old)
 		}
+		f.noteEnd(found.in(i - 1))
 	})
 }
 
 // meet notes a start of another process, unless a later one is known.
 func (s *starts) meet(p process.ID, start Start) error {
+	known := func() bool {
+		last := s.file.Load().Peers[p]
+		return last == start || last.Incarnation > start.Incarnation
+	}
+	if known() { // A new connection must not wait while a slow disk stores marks.
+		return nil
+	}
 	s.writing <- struct{}{}
 	defer func() { <-s.writing }()
-	if last := s.file.Load().Peers[p]; last == start || last.Incarnation > start.Incarnation {
+	if known() {
 		return nil
 	}
 	return s.change(func(f *startsFile) { f.Peers[p] = start })

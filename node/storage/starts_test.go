@@ -32,7 +32,7 @@ func TestStarts(t *testing.T) {
 	require.False(t, s.Had(second))
 	require.NoError(t, s.Deny(second))
 	for range maxStarts + 1 {
-		require.NoError(t, s.starts.begin(s.incarnation+1))
+		require.NoError(t, s.starts.begin(s.incarnation+1, watermark{}))
 		s.incarnation++
 	}
 	require.Len(t, s.starts.file.Load().Own, maxStarts)
