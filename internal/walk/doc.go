@@ -75,6 +75,12 @@
 // is deposed with stale votes, or a newcomer copies. In that step, a Durable replica starts alone and calls
 // Backup. A start uses no votes, so only the second holds for that backup.
 //
+// The step RollBack, in every fourth walk, starts a voter on an outdated copy of its directory. That is a
+// snapshot of its running disk, a copy between two starts, or a snapshot from the founding:
+//
+//	OW30 Outdated  the copy stops beside the peers that know of later votes, also after their power cut;
+//	               it then gives no vote to the other peers; on its true directory the process serves again
+//
 // One property judges the walk itself:
 //
 //	OW20 Walks     a drawn walk takes at least one step
@@ -96,7 +102,8 @@
 //
 // The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
 // stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
-// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, and:
+// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, OW30,
+// and:
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s

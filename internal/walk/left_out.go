@@ -21,6 +21,8 @@ func (o *operator) leftOut(s Step) string {
 		return "the variant may have no room for a further voter"
 	case s.Do == Leftover && (v.Check(o.founders+1) != nil || v.Roles.Assists(lastID)):
 		return "the earlier cluster could not have added that process"
+	case s.Do == RollBack && (v.forgets() || v.demotes() || v.Disks):
+		return "the votes that count are not those in the directories of a majority of the members"
 	case v.forgets():
 		return o.leftOutWithoutStorage(s)
 	case v.demotes():

@@ -12,6 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
@@ -90,6 +92,7 @@ type host struct {
 	file    map[process.ID]string // The addresses in its file, nil before that is written.
 	program program               // Nil while it is down.
 	flipped []bit                 // The operator has flipped these bits in its files.
+	early   vfs.FS                // A snapshot from the founding, or nil.
 
 	started  bool // It has run.
 	gone     bool // Its directory is deleted.
@@ -307,6 +310,9 @@ func (o *operator) open(c node.Config) (*node.Node, error) {
 		return nil, err
 	}
 	h.program = p
+	if o.Snapshots && h.early == nil && !c.Join {
+		h.early = snapshot(c.Storage.FS, h.id)
+	}
 	return p.Node(), nil
 }
 

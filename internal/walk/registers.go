@@ -10,6 +10,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"paxon/caspaxos"
 	"paxon/node"
 	"paxon/node/backup"
@@ -18,7 +20,7 @@ import (
 )
 
 // Registers is the store on CASPaxos. It has no leader, history or machine, so it has an operator of its own.
-// Of a Setting, it takes only Founders, Thin and Bursts.
+// Of a Setting, it takes only Founders, Thin, Bursts and Snapshots.
 const Registers Subject = "the store (registers)"
 
 // keeper is the operator of Registers.
@@ -39,6 +41,8 @@ type shop struct {
 	cluster *nodetest.Cluster
 	origin  *stock  // The backup that it has begun on, or nil.
 	posts   []*post // In the order of their numbers.
+
+	snapshots bool // See Setting.
 
 	ledger *ledger // Of listKey, to which all clients append.
 	// cold has the acknowledged values of keys that are written once. A deleted key has an empty one.
@@ -63,6 +67,7 @@ type post struct {
 	stalled       bool
 	paused        chan struct{}          // Closed at the end of a pause, and nil without one.
 	known         caspaxos.Configuration // At the last look.
+	early         vfs.FS                 // A snapshot from the founding, or nil.
 }
 
 func (p *post) runs() bool  { return p.Registers != nil }
@@ -129,7 +134,7 @@ func (s *shop) close() {
 func (k *keeper) found(founders int, origin *stock) {
 	k.shop = &shop{
 		trial: &trial{TB: k.t}, origin: origin, ledger: newLedger(view{}), cold: map[string]string{},
-		cuts: map[[2]process.ID]bool{},
+		cuts: map[[2]process.ID]bool{}, snapshots: k.Snapshots,
 	}
 	if origin != nil {
 		k.ledger, k.cold = newLedger(origin.list), maps.Clone(origin.cold)
@@ -200,6 +205,9 @@ func (s *shop) open(c node.RegistersConfig) (_ *node.Registers, err error) {
 	}
 	p.started = true
 	p.Registers, err = node.OpenRegisters(c)
+	if err == nil && s.snapshots && p.early == nil && !c.Join {
+		p.early = snapshot(c.Storage.FS, p.id)
+	}
 	return p.Registers, err
 }
 

@@ -98,6 +98,8 @@ func (k *keeper) can(s Step) bool {
 		return k.canBurst(s)
 	case Degrade:
 		return k.canDegrade(s)
+	case RollBack:
+		return k.canRollBack(s)
 	case Backup:
 		return k.settled && k.owes(p) && k.keepsQuorum(p)
 	case Restore:
@@ -214,6 +216,8 @@ func (k *keeper) do(s Step) {
 		k.burden(s)
 	case Degrade:
 		k.degrade(s)
+	case RollBack:
+		k.rollBack(s)
 	case Backup:
 		k.unhindered(0, func() { k.backup(p) })
 	case Restore:

@@ -9,5 +9,5 @@ import (
 )
 
 func TestTheUsualRegisterWalks(t *testing.T) {
-	require.Len(t, registerWalks(t, 1, 16), 26, "the kinds of steps that were taken")
+	require.Len(t, registerWalks(t, 1, 16), 27, "the kinds of steps that were taken")
 }

@@ -45,6 +45,8 @@ type Setting struct {
 	// Disks is the number of shared disks of a variant that needs them, by default one. They are real files,
 	// and take most of the time of such a walk.
 	Disks int
+	// Snapshots takes a snapshot of each founder's disk during the founding, for a RollBack.
+	Snapshots bool
 
 	reckless bool // The operator ignores the assumptions of the variant.
 }
@@ -122,6 +124,9 @@ func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d, s := begin(seed, variants(), variant)
 	next := d.keepingMachines(seed)
+	if s.Snapshots = seed%6 == 5 || seed%12 == 8; s.Snapshots {
+		next = withRollBack(seed, next)
+	}
 	if seed%12 == 10 {
 		next = withDegrade(seed, next)
 	}

@@ -103,7 +103,7 @@ type Step struct {
 	Fsync time.Duration
 	// SameMachine gives the newcomer of a Replace the address of P, which has lost its disk.
 	SameMachine bool
-	// Unplugged makes the crash of a Salvage a power cut, and not a kill.
+	// Unplugged makes the crash of a Salvage a power cut, and not a kill. See also RollBack.
 	Unplugged bool
 	// Deposed begins a Salvage by cutting the leader P off. P gets writes that it cannot decide. The N writes
 	// then go to another process.
@@ -113,6 +113,7 @@ type Step struct {
 // String tells an operator what to do.
 func (s Step) String() string {
 	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.degradeWords(), s.salvageWords(), s.command())
+	words = cmp.Or(s.rollBackWords(), words)
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
 	}

@@ -48,6 +48,8 @@ func (o *operator) possible(s Step) bool {
 		return o.canBurst(s)
 	case Degrade:
 		return o.canDegrade(s)
+	case RollBack:
+		return o.canRollBack(s)
 	case RotHistory, RotSnapshot:
 		return o.canRot(s)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
@@ -139,6 +141,8 @@ func (o *operator) do(s Step, must bool) bool {
 		o.burden(s)
 	case Degrade:
 		o.degrade(s)
+	case RollBack:
+		o.rollBack(s)
 	case RotHistory:
 		o.rotHistory(without([]process.ID{s.P, s.Q}, 0), s.N == 1)
 	case RotSnapshot:
