@@ -78,7 +78,7 @@
 // The step RollBack, in every fourth walk, starts a voter on an outdated copy of its directory. That is a
 // snapshot of its running disk, a copy between two starts, or a snapshot from the founding:
 //
-//	OW30 Outdated  the copy stops beside the peers that know of later votes, also after their power cut;
+//	OW25 Outdated  the copy stops beside the peers that know of later votes, also after their power cut;
 //	               it then gives no vote to the other peers; on its true directory the process serves again
 //
 // One property judges the walk itself:
@@ -102,7 +102,7 @@
 //
 // The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
 // stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
-// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, OW30,
+// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, OW25,
 // and:
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys

@@ -31,7 +31,7 @@ const (
 )
 
 // Outdated is the property of a RollBack.
-const Outdated Property = "OW30 Outdated"
+const Outdated Property = "OW25 Outdated"
 
 const (
 	// markTime covers a heartbeat with a mark, and the time until a peer stores that.
@@ -94,7 +94,7 @@ func minority(voters []process.ID, p process.ID) []process.ID {
 	return without(voters, p)[:(len(voters)-1)/2]
 }
 
-// take judges OW30. The minority knows nothing of the last write, so with the copy it could lose that.
+// take judges OW25. The minority knows nothing of the last write, so with the copy it could lose that.
 func (r rollBack) take() {
 	ignorant := minority(r.voters, r.P)
 	witnesses := without(without(r.all, r.P), ignorant...)

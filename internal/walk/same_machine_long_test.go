@@ -9,8 +9,6 @@ import (
 	"paxon/process"
 )
 
-var withRegisters = []Subject{Broadcast, Machine, Store, Registers}
-
 func newDisk(old, fresh process.ID, arrival int) []Step {
 	return []Step{{Do: Lose, P: old}, {Do: Replace, P: old, Q: fresh, N: arrival, SameMachine: true}}
 }
