@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"paxon/caspaxos"
+	"paxon/internal/claims"
 	"paxon/node/backup"
 	"paxon/node/link"
 	"paxon/node/storage"
@@ -120,6 +121,7 @@ func TestTheLongestHostNameMayHaveTheHighestPort(t *testing.T) {
 func TestDeliverGetsTheOffsetsOfABatch(t *testing.T) {
 	var at []tob.Position
 	l := &broadcasts{indicate: func(d Delivery) { at = append(at, d.Position) }}
+	l.claims = claims.New(claims.Host{Digest: func([]byte) uint64 { return 1 }})
 	l.deliver(3, tob.AppendRun(nil, tob.Client{}, 1, make([][]byte, 2)))
 	require.Equal(t, []tob.Position{{Instance: 3}, {Instance: 3, Offset: 1}}, at)
 }
