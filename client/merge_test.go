@@ -74,7 +74,8 @@ func readStaged(t *testing.T, pin *Pin, processes [4]staged) (delivered int, err
 		var clients []*Client
 		for i, p := range processes {
 			p.restored = restored
-			c := &Client{base: fmt.Sprint("http://p", i), http: &http.Client{Transport: p}}
+			address := fmt.Sprint("http://p", i)
+			c := &Client{base: address, target: address, http: &http.Client{Transport: p}}
 			clients = append(clients, c.Pinned(pin))
 		}
 		q, wrong := NewQuorum(clients, 1, nil)

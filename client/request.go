@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+
+	"paxon/internal/redact"
 )
 
 // Call makes a request to any route, such as one that this package has no method for. The path may have a
@@ -27,9 +29,9 @@ func (c *Client) Call(ctx context.Context, method, path string, request, answer 
 func (c *Client) Do(
 	ctx context.Context, method, path string, header http.Header, body io.Reader,
 ) (*http.Response, error) {
-	request, err := http.NewRequestWithContext(ctx, method, c.base+path, body)
+	request, err := http.NewRequestWithContext(ctx, method, c.target+path, body)
 	if err != nil {
-		return nil, &AddressError{c.base, err.Error()}
+		return nil, &AddressError{c.base, redact.Text(err.Error())}
 	}
 	if header != nil {
 		request.Header = header.Clone()

@@ -22,7 +22,9 @@ func (j Joining) checkVia() error {
 		}
 		c.Close()
 		if u, _ := url.Parse(via); !j.TLS.IsZero() && u.Scheme != "https" {
-			return &ConfigError{Key: "joining: via", Came: via, Expected: "https://, since there is tls"}
+			return &ConfigError{
+				Key: "joining: via", Came: c.BaseURL(), Expected: "https://, since there is tls",
+			}
 		}
 	}
 	return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/agnivade/levenshtein"
 	"github.com/goccy/go-yaml/ast"
 
+	"paxon/internal/redact"
 	"paxon/internal/yamltree"
 )
 
@@ -153,7 +154,7 @@ func (d *decoder) decode(n ast.Node, key string, into reflect.Value) error {
 			if err := d.count(nil, key); err != nil { // The type may have hidden this error.
 				return err
 			}
-			return &Error{line(n), key, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), err.Error()}
+			return &Error{line(n), key, excerpt(n), err.Error()}
 		}
 		return nil
 	}
@@ -279,7 +280,7 @@ func (d *decoder) pairs(n ast.Node, outer, expected string, do func(scalar, ast.
 		return nil
 	}
 	if !ok {
-		return &Error{line(n), outer, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), expected}
+		return &Error{line(n), outer, excerpt(n), expected}
 	}
 	for pairs := all.MapRange(); pairs.Next(); {
 		name, ok := scalarOf(d.resolve(pairs.Key()))
@@ -297,7 +298,7 @@ func (d *decoder) decodeSlice(n ast.Node, key string, into reflect.Value) error 
 	list, ok := n.(ast.ArrayNode)
 	if !ok {
 		return &Error{
-			line(n), key, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), "a list, such as [a, b]",
+			line(n), key, excerpt(n), "a list, such as [a, b]",
 		}
 	}
 	into.SetLen(0)
@@ -353,4 +354,9 @@ func nearest(name string, keys []string) string {
 		return all
 	}
 	return best + ", or another " + all
+}
+
+// excerpt quotes the beginning of a value for an error.
+func excerpt(n ast.Node) string {
+	return fmt.Sprintf("%.40q", redact.Text(yamltree.Excerpt(n)))
 }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"paxon/internal/redact"
 )
 
 // marshaler is a type that says what stands for it.
@@ -16,7 +18,8 @@ type marshaler interface {
 }
 
 // Encode writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
-// text that Decode refuses. A comment marks a value as the default if its key was not given.
+// text that Decode refuses, and the password of a URL is hidden. A comment marks a value as the default if its
+// key was not given.
 func Encode(from any, given map[string]int) string {
 	return Annotate(from, func(key string) string {
 		if _, ok := given[key]; !ok {
@@ -28,7 +31,7 @@ func Encode(from any, given map[string]int) string {
 
 // Annotate is Encode with the comment that a function returns for each key, which may be empty.
 func Annotate(from any, comment func(key string) string) string {
-	return encodeStruct(reflect.ValueOf(from), "", comment)
+	return redact.Text(encodeStruct(reflect.ValueOf(from), "", comment))
 }
 
 func encodeStruct(of reflect.Value, outer string, comment func(key string) string) string {

@@ -12,6 +12,8 @@ import (
 
 	"github.com/agnivade/levenshtein"
 	"github.com/goccy/go-yaml/ast"
+
+	"paxon/internal/redact"
 )
 
 // Environment is a set of variables that override keys.
@@ -161,7 +163,7 @@ type variable struct{ key, text string }
 var unexpanded = regexp.MustCompile(`^~(/|$)|\$\(\w+\)|\$\{\w+\}|(^|/)\$\w`)
 
 func (v variable) wrong(expected string) error {
-	return &Error{Key: v.key, Came: fmt.Sprintf("%.60q", v.text), Expected: expected}
+	return &Error{Key: v.key, Came: fmt.Sprintf("%.60q", redact.Text(v.text)), Expected: expected}
 }
 
 func (v variable) decode(into reflect.Value) error {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"paxon/internal/redact"
 	"paxon/internal/yamltree"
 )
 
@@ -67,7 +68,7 @@ func syntaxError(text string, err error) error {
 		return e
 	}
 	came := lines[e.Line-1]
-	e.Came, e.Expected = fmt.Sprintf("%.60q", came), "YAML: "+syntax.Message
+	e.Came, e.Expected = fmt.Sprintf("%.60q", redact.Text(came)), "YAML: "+syntax.Message
 	switch trimmed := strings.TrimSpace(came); {
 	case strings.HasPrefix(trimmed, "```"), strings.HasPrefix(trimmed, "~~~"):
 		e.Expected = "no Markdown: remove the lines of " + trimmed[:3]

@@ -6,12 +6,14 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/internal/redact"
 	"paxon/node/secure"
 	"paxon/tob"
 )
@@ -79,8 +81,12 @@ func (c *Connection) Clients() ([]*client.Client, error) {
 		return nil, err
 	}
 	files := secure.Files{CA: c.value("ca"), Cert: c.value("cert"), Key: c.value("key")}
+	addresses, err := c.addresses(!files.IsZero())
+	if err != nil {
+		return nil, err
+	}
 	var all []*client.Client
-	for _, address := range c.addresses(!files.IsZero()) {
+	for _, address := range addresses {
 		options := client.Options{Token: token}
 		if u, malformed := url.Parse(address); malformed == nil && !files.IsZero() {
 			options.TLS, err = files.Client(u.Hostname(), nil)
@@ -100,8 +106,9 @@ func (c *Connection) Clients() ([]*client.Client, error) {
 	return all, nil
 }
 
-// addresses returns the URLs of the processes. Commas or spaces separate several in one value.
-func (c *Connection) addresses(secured bool) []string {
+// addresses returns the URLs of the processes. Commas or spaces separate several in one value. The error is
+// a *cli.UsageError.
+func (c *Connection) addresses(secured bool) ([]string, error) {
 	given := c.flags.Changed("to")
 	text := os.Getenv(variable("to"))
 	if given {
@@ -109,14 +116,23 @@ func (c *Connection) addresses(secured bool) []string {
 	}
 	all := strings.Fields(strings.ReplaceAll(text, ",", " "))
 	switch {
+	case slices.ContainsFunc(all, endsPassword):
+		return nil, c.wrong("to", fmt.Errorf("%q: expected a URL such as http://USER:PASSWORD@HOST:PORT, "+
+			"with %%2C for a comma in the password and %%20 for a space", redact.Address(text)))
 	case len(all) > 0:
-		return all
+		return all, nil
 	case given:
-		return []string{text} // It is rejected as an address.
+		return []string{text}, nil // It is rejected as an address.
 	case secured:
-		return []string{strings.Replace(DefaultURL, "http", "https", 1)}
+		return []string{strings.Replace(DefaultURL, "http", "https", 1)}, nil
 	}
-	return []string{DefaultURL}
+	return []string{DefaultURL}, nil
+}
+
+// endsPassword reports whether a word is no URL, and may have the end of a password. The words before it may
+// then have the rest of that password, so none of them can be quoted alone.
+func endsPassword(word string) bool {
+	return strings.Contains(word, "@") && !strings.Contains(word, "://")
 }
 
 // token returns the token, which may be empty. Either flag overrides both variables.

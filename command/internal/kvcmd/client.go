@@ -14,6 +14,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/internal/lookup"
+	"paxon/internal/redact"
 	"paxon/node/secure"
 )
 
@@ -99,6 +100,9 @@ func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 
 // client makes one with the password and TLS. The error is a *cli.UsageError.
 func (a Access) client(address string) (*client, error) {
+	if shown := redact.Address(address); shown != address {
+		return nil, cli.Usagef("--to %s: expected HOST:PORT, and the password by --password-file", shown)
+	}
 	password, err := a.password()
 	if err != nil {
 		return nil, err

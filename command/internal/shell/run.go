@@ -15,6 +15,7 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
+	"paxon/internal/redact"
 	"paxon/seasons"
 )
 
@@ -41,7 +42,8 @@ func Execute(root *cobra.Command, args []string) (status int) {
 func Run(ctx context.Context, root *cobra.Command, args []string) int {
 	root.SetArgs(args)
 	say := func(format string, args ...any) {
-		cli.Say(root.ErrOrStderr(), "%s: %s\n", root.Name(), called(root, fmt.Sprintf(format, args...)))
+		message := redact.Text(fmt.Sprintf(format, args...)) // It may quote any misplaced argument.
+		cli.Say(root.ErrOrStderr(), "%s: %s\n", root.Name(), called(root, message))
 	}
 	command, err := root.ExecuteContextC(ctx)
 	var usage *cli.UsageError
