@@ -20,7 +20,7 @@ The lab log is a term project: a whole replicated log, in any language.`,
 		Example: `  paxon lab
   paxon lab start 2 ~/lab2
   paxon lab check --watch ~/lab2
-  paxon lab grade --key SECRET --out grades.csv submissions/*`,
+  paxon lab grade --isolated --key SECRET --out grades.csv submissions/*`,
 		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return labcmd.List(c.OutOrStdout()) },
 	}
@@ -82,6 +82,9 @@ a failure it prints the property, a short schedule, and the event at which your
 part differs from a sound one. It draws that event in DIR/verdict.svg.
 In the lab log, it runs your program through six stages, up to the first failure.
 
+The work runs with your rights. With --key it is taken for a student's, so the
+command needs a container and --isolated, as paxon lab grade does.
+
 Exit status: 1 if the work does not pass. With --open or --watch, the command
 serves the page on 127.0.0.1 until Ctrl-C.`,
 		Example: `  paxon lab check
@@ -107,6 +110,7 @@ serves the page on 127.0.0.1 until Ctrl-C.`,
 	f.BoolVar(&o.NoBrowser, "no-browser", false, "print the address of the page, and open no browser")
 	f.IntVar(&o.Port, "port", 0, "port of the page; 0 for any free one")
 	f.StringVar(&o.Key, "key", "", "repeat the runs of paxon lab grade with this `SECRET`")
+	addIsolatedFlag(c, &o.Isolated)
 	f.IntVar(&o.Stage, "stage", 0, "lab log: run only the stage `NUMBER`, from 1 to 6")
 	f.Uint64Var(&o.Seed, "seed", 0, "lab log: repeat the run of this `SEED`; with --runs, begin there")
 	f.IntVar(&o.Runs.Runs, "runs", 0, "lab log: the `NUMBER` of runs in each simulated stage")
@@ -151,10 +155,12 @@ part counts, and not its go.mod or its tests. The same key gives the same grades
 Exit status: 1 if a submission could not be judged. Its row then has no number,
 and its note has the reason.
 
-Submissions are programs: run this command in a container without a network.`,
-		Example: `  paxon lab grade --key SECRET --out grades.csv submissions/*
-  paxon lab grade --key SECRET --lab log --out grades.csv export.zip
-  paxon lab grade --key SECRET --lab 2 --tests hidden --json submissions/ada
+Submissions are programs, and run with your rights. So run this command in a
+container without a network, and confirm that with --isolated. The flag itself
+isolates nothing. Lab 6 and --story run no code, and need neither.`,
+		Example: `  paxon lab grade --isolated --key SECRET --out grades.csv submissions/*
+  paxon lab grade --isolated --key SECRET --lab log --out grades.csv export.zip
+  paxon lab grade --isolated --key SECRET --lab 2 --tests hidden --json ada
   paxon lab grade --key SECRET --lab 6 --own-goals submissions/*
   paxon lab grade --story lost-promise links/*`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -170,9 +176,15 @@ Submissions are programs: run this command in a container without a network.`,
 	f.StringVar(&o.Tests, "tests", "", "also run the Go tests in `FOLDER` on each part")
 	f.BoolVar(&o.OwnGoals, "own-goals", false, "lab 6: demand the goals of paxon lab goals")
 	f.StringVar(&o.Story, "story", "", "grade links that solve the task of the story `NAME`, and no lab")
+	addIsolatedFlag(c, &o.Isolated)
 	f.IntVar(&o.TestPoints, "test-points", 10, "points for each of these tests")
 	addLabLimits(c, &o.Limits)
 	return c
+}
+
+func addIsolatedFlag(c *cobra.Command, isolated *bool) {
+	c.Flags().BoolVar(isolated, "isolated", false,
+		"confirm that this runs in a container, where a student's code can harm nothing")
 }
 
 func addLabLimits(c *cobra.Command, l *labcmd.Limits) {

@@ -56,9 +56,10 @@ func TestLabProject(t *testing.T) {
 	said := c.lab(1, "check --hint idle")
 	assert.Regexp(t, `“Delivery”.*paxon lab check --stage 1 --seed 1 idle.*Hint 1 of 2`, said)
 	assert.Equal(t, said, c.lab(1, "check --stage 1 --seed 1 idle"))
-	assert.Equal(t, said, c.lab(1, "check --key k idle"))
-	assert.Contains(t, c.lab(1, "check --key k --stage 3 idle"), "--seed 119996244105316914 idle")
-	assert.Contains(t, c.lab(0, "check --key k --stage 1 ada"), "6 runs")
+	assert.Equal(t, said, c.lab(1, "check --isolated --key k idle"))
+	assert.Contains(t, c.lab(1, "check --isolated --key k --stage 3 idle"),
+		"--seed 119996244105316914 idle")
+	assert.Contains(t, c.lab(0, "check --isolated --key k --stage 1 ada"), "6 runs")
 	assert.Contains(t, c.read("idle/run.txt"), "gets the request")
 	assert.Contains(t, c.read("idle/verdict.svg"), "<svg")
 	assert.Contains(t, c.lab(0, "check --stage 6 ada"), "kill -9")
@@ -66,7 +67,7 @@ func TestLabProject(t *testing.T) {
 	c.project("bob", "go", "raft.go")
 	c.save("bob/node.go", strings.Replace(c.read("bob/node.go"), "n.forward()\r\n\t\tn.replicate()",
 		"if n.Now < 400 { n.forward() }; n.replicate()", 1))
-	c.lab(1, "grade --key k --lab log --out g.csv bob idle kit typo unbuilt six")
+	c.lab(1, "grade --isolated --key k --lab log --out g.csv bob idle kit typo unbuilt six")
 	for name, want := range map[string][2]string{
 		"bob": {"15", "Stage 2"}, "idle": {"0", "“Delivery”"}, "kit": {"0", "“Delivery”"},
 		"typo": {"0", "cannot start"}, "unbuilt": {"0", "does not build"}, "six": {"", "commands.txt"},
@@ -74,7 +75,7 @@ func TestLabProject(t *testing.T) {
 		assert.Equal(t, want[0], c.grades()[name]["points"], name)
 		assert.Contains(t, c.grades()[name]["note"], want[1], name)
 	}
-	assert.Contains(t, c.lab(0, "grade --key k --json idle"), `"lab":"log","score":0,"max_score":100`)
+	assert.Contains(t, c.lab(0, "grade --isolated --key k --json idle"), `"lab":"log","score":0,"max_score":100`)
 }
 
 // The program delivers its records at the start, and each request once it is durable.

@@ -111,14 +111,35 @@ func TestLabGivesNoNumberWithoutAVerdict(t *testing.T) {
 	c.save("slow/commands.txt", "run: sleep 3600")
 	assert.Regexp(t, `crashes 0 of 100 .* Left out: report.pdf. class/exotic – of 100 Not judged: `+
 		`no-such-tool is not installed.* not judged: 2 of 3 submissions`,
-		c.lab(1, "grade --key k --out g.csv class"))
+		c.lab(1, "grade --isolated --key k --out g.csv class"))
 	for name, points := range map[string]string{"crashes": "0", "exotic": "", "torn.zip": ""} {
 		assert.Subset(t, c.grades()["class/"+name],
 			map[string]string{"points": points, "No faults (15)": points})
 	}
 	assert.Regexp(t, `"score":null,"max_score":100,"tests":\[\],.*"not_judged":"[^"]* within 1ms`,
-		c.lab(1, "grade --key k --json --timeout 1ms slow"))
+		c.lab(1, "grade --isolated --key k --json --timeout 1ms slow"))
 	assert.Regexp(t, "— not judged .* no-such-tool is not installed", c.lab(1, "check class/exotic"))
+}
+
+func TestLabRunsAStudentsCodeForATeacherOnlyIfIsolated(t *testing.T) {
+	c := newClassroom(t)
+	mark := filepath.Join(c.dir, "mark")
+	c.save("ada/commands.txt", "build: touch "+mark+"\nrun: false")
+	c.solve(2, "bob")
+	c.save("g.csv", "earlier grades")
+	for _, args := range []string{
+		"grade --key k --out g.csv ada", "check --key k ada", "grade --key k bob", "check --key k bob",
+	} {
+		assert.Contains(t, c.lab(2, args), "no --isolated")
+	}
+	assert.NoFileExists(t, mark)
+	assert.Equal(t, "earlier grades", c.read("g.csv"))
+	for args, status := range map[string]int{
+		"grade --isolated --key k ada": 0, "check --isolated --key k ada": 1, "check ada": 1,
+	} {
+		c.lab(status, args)
+		require.NoError(t, os.Remove(mark), args)
+	}
 }
 
 // A hint counts once, in whichever words it was opened.

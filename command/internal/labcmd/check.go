@@ -26,6 +26,7 @@ type Check struct {
 	Dir, Out, Words, Key         string
 	Hint, Open, Watch, NoBrowser bool
 	Port                         int
+	Isolated                     bool // As in Grade. A Key needs it, because only a teacher has one.
 }
 
 // checking is a run of paxon lab check.
@@ -85,6 +86,9 @@ func (o Check) Run(ctx context.Context, out, notes io.Writer) error {
 	if o.Key != "" && (o.Seed != 0 || c.lab.Link != "") {
 		return cli.Usagef("--key with --seed, or for lab 6: expected it only where it can choose the seeds")
 	} else if o.Key != "" {
+		if err := checkIsolated(c.lab, o.Isolated); err != nil {
+			return err
+		}
 		c.Seed = seedOf(c.lab, o.Key)
 	}
 	if c.module, err = moduleOf(ctx, c.lab); err != nil {

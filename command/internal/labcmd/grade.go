@@ -33,6 +33,7 @@ type Grade struct {
 	Story                string
 	TestPoints           int
 	JSON, OwnGoals       bool
+	Isolated             bool // The teacher says that a submission can harm nothing here.
 }
 
 // grading is a run of paxon lab grade.
@@ -142,6 +143,9 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 	g := &grading{Grade: o}
 	g.find(ctx, newExplorer(dir), notes)
 	if err := cmp.Or(ctx.Err(), g.choose()); err != nil {
+		return err
+	}
+	if err := checkIsolated(g.lab, o.Isolated); err != nil {
 		return err
 	}
 	var rows []row
