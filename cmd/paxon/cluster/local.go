@@ -70,7 +70,8 @@ func (e *DirError) Error() string {
 
 // NewLocal prepares an existing directory for n processes of a program that has the command "node". With
 // the directory of an earlier run, it continues that cluster. The error is a *DirError if the directory
-// belongs to another cluster. Otherwise the directory cannot be written to, or there are no free ports.
+// belongs to another cluster. Otherwise the directory has somebody else's configurations or cannot be
+// written to, or there are no free ports.
 func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, error) {
 	return newLocal(executable, dir, clusterName, variant, n)
 }
@@ -135,6 +136,9 @@ func (l *Local) remember(survives bool) error {
 				Dir: l.dir, Came: `belongs to a store of "paxon kv"`,
 				Expected: "a new directory, or one of an earlier run",
 			}
+		}
+		if err := launch.CheckUnused(l.dir, l.config.Processes); err != nil {
+			return err
 		}
 		text, err = json.Marshal(l.config)
 		if err != nil {

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -314,14 +313,6 @@ func (r *run) check(ctx context.Context) error {
 		if err := f.keep(); err != nil {
 			return err
 		}
-	}
-	// An earlier run with more processes, or with other learners, may have left more sequences.
-	for _, m := range r.members {
-		if !r.Roles.Learns(m.id) || slices.Contains(r.Liars, m.id) {
-			_ = os.Remove(sequencePath(r.Out, m.id)) // Usually there is none.
-		}
-	}
-	for id := process.ID(r.Processes + 1); os.Remove(sequencePath(r.Out, id)) == nil; id++ {
 	}
 	return nil
 }

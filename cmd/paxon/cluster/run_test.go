@@ -123,7 +123,7 @@ func TestRun(t *testing.T) {
 	assert.EqualValues(t, 1000, r.Lines)
 	entries, err := os.ReadDir(config.Out)
 	require.NoError(t, err)
-	assert.Len(t, entries, 3, "those of an earlier run are gone")
+	assert.Len(t, entries, 5, "no file is removed, and no temporary one stays")
 	assert.Equal(t, config.Input.Size(), r.Bytes)
 	assert.Equal(t, Progress{r.Bytes, r.Bytes, 1000}, last)
 	for _, m := range r.Members {

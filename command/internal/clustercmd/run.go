@@ -100,6 +100,9 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 		return err
 	}
 	defer func() { err = errors.Join(err, dirs.remove()) }()
+	if err := o.spareInput(variant, dirs.sequences, files, in); err != nil {
+		return err
+	}
 	if o.Memory != "" {
 		segments, failed := cluster.PlaceMemory(dirs.storage, o.Memory)
 		if failed != nil {
@@ -147,6 +150,7 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 	if err != nil {
 		return err
 	}
+	noteLeftovers(notes, dirs.sequences, report)
 	if o.JSON {
 		return printJSON(out, variant.Name, o.liars(), report)
 	}

@@ -63,7 +63,7 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := host.CheckEngine(c.Engine); err != nil {
 		return &cli.UsageError{Err: err}
 	}
-	if err := c.checkPassword(notes); err != nil {
+	if err := c.checkAccess(); err != nil {
 		return err
 	}
 	executable, err := os.Executable()
@@ -97,18 +97,32 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	return c.watch(ctx, notes, children)
 }
 
-// checkPassword checks the file of passwords. It warns of a password in the environment, which the processes
-// ignore.
-func (c Cluster) checkPassword(notes io.Writer) error {
-	if c.PasswordFile == "" {
-		if os.Getenv("PAXON_REQUIREPASS")+os.Getenv("PAXON_REQUIREPASS_FILE") != "" {
-			cli.Say(notes, "%s: the store has no password: this command takes one only by --password-file\n",
-				c.Program)
-		}
-		return nil
+// checkAccess checks the file of passwords. The processes ignore the environment, so it refuses a variable by
+// which "paxon kv node" would protect the store.
+func (c Cluster) checkAccess() error {
+	if name := firstSet("PAXON_REDIS_TLS_CERT", "PAXON_REDIS_TLS_KEY", "PAXON_REDIS_TLS_CA"); name != "" {
+		return cli.Usagef(`%s is set, but this command serves without TLS: expected no such variable, `+
+			`or "paxon kv node" for each process`, name)
 	}
-	_, err := Access{PasswordFile: c.PasswordFile}.password()
-	return err
+	if c.PasswordFile != "" {
+		_, err := Access{PasswordFile: c.PasswordFile}.password()
+		return err
+	}
+	if name := firstSet("PAXON_REQUIREPASS", "PAXON_REQUIREPASS_FILE"); name != "" {
+		return cli.Usagef("%s is set, but the store would have no password: expected --password-file, "+
+			"or no such variable", name)
+	}
+	return nil
+}
+
+// firstSet returns the first of some environment variables that has a value, or "" if none has.
+func firstSet(variables ...string) string {
+	for _, name := range variables {
+		if os.Getenv(name) != "" {
+			return name
+		}
+	}
+	return ""
 }
 
 // checkPorts refuses to start if another program listens at a port of a process.
@@ -183,6 +197,9 @@ func (c Cluster) remember() (d directory, err error) {
 				Dir: c.Dir, Came: `belongs to a cluster of "paxon cluster"`,
 				Expected: "a new directory, or one of an earlier run",
 			}
+		}
+		if err := launch.CheckUnused(c.Dir, c.Processes); err != nil {
+			return d, err
 		}
 		d.Engine = cmp.Or(c.Engine, host.OrderedEngine)
 		if err := c.checkSplit(d); err != nil {

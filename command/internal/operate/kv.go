@@ -28,7 +28,11 @@ With --split-commands, it carries out MSET, MGET, DEL and the like key by key.
 
 The command runs until Ctrl-C. It does not restart a process that dies:
 "paxon kv node --config DIR/ID.yaml" does. A later run with the same --dir
-continues with the same data and engine.
+continues with the same data and engine. The first run refuses a directory that
+has such a file already.
+
+A password comes only from --password-file. Without that flag, the command
+refuses to start if PAXON_REQUIREPASS or PAXON_REQUIREPASS_FILE is set.
 
 docs/store.md is the manual for clients.`,
 		Example: `  paxon kv
