@@ -20,9 +20,8 @@ func newClusterCommand(p cli.Program) *cobra.Command {
 them in turn. Without a file, or with "-", the lines come from standard input.
 The command then checks that all processes have delivered the same lines in the
 same order, each line exactly once. It writes what each process has delivered to
-OUT/ID.log, and prints a table with the SHA-256 of these files. It refuses to
-replace a file of its input. It warns of other numbered logs in OUT, which an
-earlier run may have left, and removes none.
+OUT/ID.log, and prints a table with the SHA-256 of these files. It warns of
+other numbered logs in OUT, removes none, and refuses to replace its own input.
 
 --crash kills a process (kill -9) in the middle. Lines that it has not answered
 yet go through another process, and are still delivered once. The process starts
@@ -37,8 +36,7 @@ liar follows the table.
 
 --dir keeps the storage of the processes. The next run with the same directory
 continues the cluster, but checks and writes only the new lines. The shared
-disks of a variant with summer are three directories next to that storage. The
-first run writes DIR/ID.yaml, and refuses a directory that has such a file.
+disks of a variant with summer are three directories next to that storage.
 
 With grant or table, or with summer and --memory, the processes share a segment
 of memory instead. It is a file next to the storage, or in a new directory below

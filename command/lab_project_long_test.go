@@ -75,7 +75,8 @@ func TestLabProject(t *testing.T) {
 		assert.Equal(t, want[0], c.grades()[name]["points"], name)
 		assert.Contains(t, c.grades()[name]["note"], want[1], name)
 	}
-	assert.Contains(t, c.lab(0, "grade --isolated --key k --json idle"), `"lab":"log","score":0,"max_score":100`)
+	assert.Contains(t, c.lab(0, "grade --isolated --key k --json idle"),
+		`"lab":"log","score":0,"max_score":100`)
 }
 
 // The program delivers its records at the start, and each request once it is durable.

@@ -71,7 +71,8 @@ func TestDrawNamesLeftoversAndRemovesNone(t *testing.T) {
 		require.Zero(t, status, problems)
 		return strings.ReplaceAll(problems, dir+"/", "")
 	}
-	assert.Contains(t, slides(dir), "this run: "+strings.Join(names[3:23], ", ")+", and 6 more up to s+.svg\n")
+	named := strings.Join(names[3:23], ", ")
+	assert.Contains(t, slides(dir), "this run: "+named+", and 6 more up to s+.svg\n")
 	fresh := t.TempDir()
 	assert.Empty(t, slides(fresh))
 	assert.Empty(t, slides(fresh), "the same slides again")

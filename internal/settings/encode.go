@@ -18,8 +18,8 @@ type marshaler interface {
 }
 
 // Encode writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
-// text that Decode refuses, and the password of a URL is hidden. A comment marks a value as the default if its
-// key was not given.
+// text that Decode refuses, and the password of a URL is hidden. A comment marks a value as the default if
+// its key was not given.
 func Encode(from any, given map[string]int) string {
 	return Annotate(from, func(key string) string {
 		if _, ok := given[key]; !ok {

@@ -5,8 +5,8 @@ import (
 	"paxon/teach/labs"
 )
 
-// checkIsolated refuses to run a student's code for a teacher, until the teacher says that it can harm nothing
-// here. An answer to lab 6 or to a story is a link, and no code. The error is a *cli.UsageError.
+// checkIsolated refuses to run a student's code for a teacher, until the teacher says that it can harm
+// nothing here. An answer to lab 6 or to a story is a link, and no code. The error is a *cli.UsageError.
 func checkIsolated(l labs.Lab, isolated bool) error {
 	if isolated || l.Link != "" {
 		return nil
