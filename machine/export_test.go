@@ -21,4 +21,4 @@ func (h *host) BroadcastPlain(m tob.Broadcast) tob.Status {
 }
 
 // ShareBytesAgain forgets that any image has failed by changed bytes.
-func ShareBytesAgain() { changedInPlace.Clear() }
+func ShareBytesAgain() { byteUses.Clear() }

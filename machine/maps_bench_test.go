@@ -23,6 +23,12 @@ func BenchmarkMapImage(b *testing.B) {
 			return customer{fmt.Sprint("customer ", i), i, 1000, time.Unix(int64(i), 0).UTC(), []int32{1, 2}}
 		})
 	})
+	b.Run("100000-zoned-times", func(b *testing.B) {
+		zone := time.FixedZone("", 7200)
+		benchmarkImage(b, 100_000, func(i int) customer {
+			return customer{Since: time.Unix(int64(i), 0).In(zone)}
+		})
+	})
 	b.Run("100MB-of-bytes", func(b *testing.B) {
 		benchmarkImage(b, 25_000, func(i int) []byte { return bytes.Repeat([]byte{byte(i)}, 4000) })
 	})

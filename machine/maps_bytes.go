@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"github.com/zeebo/xxh3"
 )
@@ -16,12 +17,20 @@ import (
 // shares the rest with the machine. It sums the hashes of the slices while commands wait, and again as it
 // writes them. If the sums differ, Apply has changed some bytes, and the image fails.
 
-// changedInPlace has the types of the maps whose images have failed so. Later images copy all their bytes.
-var changedInPlace sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
+// byteUses has a byteUse for each type of maps.
+var byteUses sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
+
+// byteUse is what all images of one type of maps have in common. A state may be spread over many such maps.
+type byteUse struct {
+	lent    atomic.Int64 // How much of pooledBytes the unwritten images hold.
+	changed atomic.Bool  // An image has failed by changed bytes, so later images copy all their bytes.
+}
 
 const (
-	// copiedBytes are always copied, so that the image of a small state never fails.
-	copiedBytes = 4 << 20
+	// ownBytes are copied by each image, so that the image of a small state never fails.
+	ownBytes = 128 << 10
+	// pooledBytes are copied beyond that, by all unwritten images of one type of maps together.
+	pooledBytes = 4 << 20
 	// sliceBytes are counted for each copied slice, because an allocation takes time.
 	sliceBytes = 256
 	// pieceBytes is how much of a large slice is copied at a time as it is written.
@@ -54,19 +63,42 @@ func (s *byteSum) add(b []byte, hash uint64) {
 // noter sees the slices while commands wait.
 type noter struct {
 	byteSum
+	use    *byteUse
 	copied int
 	shares bool // Some slice is not copied.
 }
 
-func newNoter() *noter { return &noter{byteSum: byteSum{seed: maphash.MakeSeed()}} }
+func newNoter(m reflect.Type) *noter {
+	stored, _ := byteUses.LoadOrStore(m, &byteUse{})
+	use, _ := stored.(*byteUse)
+	return &noter{byteSum: byteSum{seed: maphash.MakeSeed()}, use: use}
+}
+
+// borrowed returns how much an image takes from the pool to copy some bytes.
+func borrowed(copied int) int64 { return int64(max(0, copied-ownBytes)) }
+
+// reserve reports whether the image may copy further bytes, and counts them if so.
+func (n *noter) reserve(size int) bool {
+	more := borrowed(n.copied+size) - borrowed(n.copied)
+	if more > 0 && n.use.lent.Load()+more > pooledBytes {
+		return false
+	}
+	n.use.lent.Add(more)
+	n.copied += size
+	return true
+}
+
+// loan returns a function that gives back what the image has taken from the pool. Only one call counts.
+func (n *noter) loan() func() {
+	return sync.OnceFunc(func() { n.use.lent.Add(-borrowed(n.copied)) })
+}
 
 // note is the plan of a slice of bytes.
 func (n *noter) note(v reflect.Value) {
 	if v.Len() == 0 {
 		return
 	}
-	if after := n.copied + v.Len() + sliceBytes; after <= copiedBytes {
-		n.copied = after
+	if n.reserve(v.Len() + sliceBytes) {
 		v.SetBytes(bytes.Clone(v.Bytes()))
 	} else {
 		n.shares = true
@@ -126,15 +158,9 @@ func (t *taker) Write(b []byte) (n int, err error) {
 	return n, nil
 }
 
-// copiesBytes reports whether an image of a type of maps has failed, because its bytes have changed.
-func copiesBytes(m reflect.Type) bool {
-	_, changed := changedInPlace.Load(m)
-	return changed
-}
-
-// refuseChangedBytes fails an image, and makes the later ones of its type copy their bytes.
-func refuseChangedBytes(m reflect.Type) error {
-	changedInPlace.Store(m, nil)
+// refuse fails an image whose bytes have changed, and makes the later ones of its type copy theirs.
+func (u *byteUse) refuse(m reflect.Type) error {
+	u.changed.Store(true)
 	return fmt.Errorf("machine: bytes in a %v have changed in place while its snapshot was written: try "+
 		"again, because this process copies them from now on; to save that memory, let Apply replace a "+
 		"[]byte instead of changing it", m)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -102,4 +103,31 @@ func TestSharedBytesMayBeReplacedOrExtended(t *testing.T) {
 	delete(m, "c")
 	require.NoError(t, machine.RestoreMap(m, written(t, image)))
 	assert.True(t, assert.ObjectsAreEqual(expected, m))
+}
+
+func TestAStateInManyMapsIsNotCopiedWhole(t *testing.T) {
+	type shard map[int][]byte
+	t.Cleanup(machine.ShareBytesAgain)
+	m := shard{}
+	for i := range 16 {
+		m[i] = make([]byte, 100<<10)
+	}
+	var before, after runtime.MemStats
+	var images []machine.Image
+	runtime.ReadMemStats(&before)
+	for range 32 {
+		images = append(images, machine.MapImage(m))
+	}
+	runtime.ReadMemStats(&after)
+	assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(16<<20), "of 50 MiB")
+
+	for _, image := range images {
+		require.NoError(t, image(io.Discard))
+	}
+	next := machine.MapImage(m)
+	for _, value := range m {
+		value[0]++
+	}
+	require.NoError(t, next(io.Discard), "written images leave room for new copies")
+	runtime.KeepAlive(images)
 }

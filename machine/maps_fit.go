@@ -222,7 +222,9 @@ func (f *fit) unnamedFields(s *storedType) error {
 func (f *fit) namedFields(s *storedType) error {
 	if s.lost == nil {
 		s.lost = map[string][]byte{}
+		s.having = map[string]int{}
 	}
+	s.values++
 	n, err := f.second.DecodeMapLen()
 	for ; n > 0 && err == nil; n-- {
 		if err = f.readName(); err != nil {
@@ -260,6 +262,7 @@ func (f *fit) field(m *member) error {
 
 // fieldless reads a stored value that no field takes.
 func (f *fit) fieldless(s *storedType, name string) error {
+	s.having[name]++
 	if s.lost[name] != nil || slices.Contains(s.dropped, name) {
 		return f.second.Skip()
 	}

@@ -105,7 +105,7 @@ func TestARenameIsRefusedWhereverItIs(t *testing.T) {
 	const says = "which this build lacks"
 	isRefusedAs[map[int][]*renamed](t, map[int][]Stocked{1: {{0}, {5}}}, says)
 	isRefusedAs[struct{ renamed }](t, struct{ Stocked }{Stocked{5}}, says)
-	isRefusedAs[optional](t, Stocked{5}, says)
+	isRefusedAs[[]optional](t, []omitted[int]{{0}, {5}}, says)
 	isRefusedAs[[]hidden](t, []Stocked{{5}}, says)
 	isRefusedAs[moved](t, before{Stock: 5}, says)
 	isRefusedAs[struct {
@@ -136,6 +136,11 @@ func TestAddedAndRemovedFieldsOpen(t *testing.T) {
 		Stock int
 		Note  string `msgpack:",omitempty"`
 	}
+	type nicknamed struct {
+		Stock int
+		Note  string `msgpack:",omitempty"`
+		Nick  string
+	}
 	type exempted struct {
 		Stock int `msgpack:"-"`
 		Sold  int
@@ -146,6 +151,8 @@ func TestAddedAndRemovedFieldsOpen(t *testing.T) {
 	opensAs(t, Stocked{5}, grown{Stock: 5})
 	opensAs(t, grown{Stock: 5, Sold: 1}, Stocked{5})
 	opensAs(t, struct{ Stock, Sold int }{5, 1}, noted{Stock: 5})
+	opensAs(t, []nicknamed{{Nick: "b"}, {Stock: 5}}, []noted{{}, {Stock: 5}})
+	opensAs(t, nicknamed{Stock: 5, Nick: "b"}, noted{Stock: 5})
 	opensAs(t, Stocked{5}, exempted{})
 	opensAs(t, Stocked{5}, aliased{5})
 	opensAs(t, Stocked{}, struct{ OnHand int }{})

@@ -25,6 +25,9 @@ type storedType struct {
 	// lost has a stored value that is not zero, for each name without a field. It is nil unless the image
 	// has the struct with names.
 	lost map[string][]byte
+	// Of the values of the struct in the image, how many there are, and how many have each unknown name.
+	values int
+	having map[string]int
 }
 
 // member is a field of a struct.
@@ -86,7 +89,7 @@ func droppedIn(t reflect.Type) (names []string) {
 }
 
 // absent returns the fields that the image lacks, although it has their struct. A field with omitempty may
-// just be empty everywhere. So it counts only if it could take a value that its struct has lost.
+// just be empty everywhere. So it counts only if its struct has lost a field that looks like it.
 func (s *storedType) absent() (names []string) {
 	if s.lost == nil {
 		return nil
@@ -102,10 +105,12 @@ func (s *storedType) absent() (names []string) {
 	return names
 }
 
+// hasLostA reports whether a lost field fits a type, and has had the option omitempty. The image shows that
+// option if some values of the struct lack the field.
 func (s *storedType) hasLostA(t reflect.Type) bool {
-	for _, raw := range s.lost {
+	for name, raw := range s.lost {
 		decodes := func() bool { return msgpack.Unmarshal(raw, reflect.New(t).Interface()) == nil }
-		if succeeds(decodes) {
+		if s.having[name] < s.values && succeeds(decodes) {
 			return true
 		}
 	}

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// MessagePack has no place for the zone of a time. So RestoreMap first moves each time to UTC, and a trailer
-// of the image then gives the other zones. This file finds the zones within a value, and puts them back.
+// MessagePack has no place for the zone of a time. So RestoreMap first moves each time to UTC, and the image
+// gives the other zones apart from the values. This file finds them within a value, and puts them back.
 
 // zone is a time.Location in an image.
 type zone struct {
@@ -26,10 +26,14 @@ type zone struct {
 type zoned struct {
 	_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads the tag.
 	// Step leads to the part: the name of a field in the image, an index, or a mark and the encoded key.
-	Step     string
-	Zone     *zone
-	Within   []zoned
-	location *time.Location // In place of Zone, on the way to a copy within this process.
+	Step   string
+	Zone   *zone
+	Within []zoned
+}
+
+func (z zoned) equals(other zoned) bool {
+	sameZone := z.Zone == other.Zone || z.Zone != nil && other.Zone != nil && *z.Zone == *other.Zone
+	return sameZone && z.Step == other.Step && slices.EqualFunc(z.Within, other.Within, zoned.equals)
 }
 
 // These begin a step into a map.
@@ -40,7 +44,7 @@ const (
 
 // zones finds and sets the zones of times.
 type zones struct {
-	exact   bool // It finds each location as it is, even UTC.
+	seen    visited // Within the present value.
 	timed   map[reflect.Type]bool
 	structs map[reflect.Type]*timedStruct
 	made    map[zone]*time.Location
@@ -126,7 +130,9 @@ func (z *zones) find(v reflect.Value) (found zoned, has bool) {
 		return found, false
 	}
 	switch kind := v.Kind(); {
-	case kind == reflect.Pointer, kind == reflect.Interface:
+	case kind == reflect.Pointer:
+		return z.find(z.seen.follow(v))
+	case kind == reflect.Interface:
 		return z.find(v.Elem())
 	case v.Type() == reflect.TypeFor[time.Time]():
 		return z.ofTime(v)
@@ -145,9 +151,6 @@ func (z *zones) ofTime(v reflect.Value) (found zoned, has bool) {
 		return found, false
 	}
 	t, _ := reflect.TypeAssert[time.Time](v)
-	if z.exact {
-		return zoned{location: t.Location()}, true
-	}
 	of := zoneOf(t)
 	if of.Fixed && of.Offset == 0 && (of.Name == "" || of.Name == "UTC") {
 		return found, false
@@ -215,21 +218,34 @@ func (z *zones) inEntries(m reflect.Value) (all []zoned) {
 		return nil
 	}
 	zonedKey := false
-	for key, value := range m.Seq2() {
-		if part, has := z.find(key); has {
-			part.Step = toKey + z.encoded(key)
+	for _, e := range z.sorted(m) { // Only the first way to a shared pointer leads to its zones.
+		if part, has := z.find(e.key); has {
+			part.Step = toKey + e.encoded
 			all = append(all, part)
 			zonedKey = true
 		}
-		if part, has := z.find(value); has {
-			part.Step = toValue + z.encoded(key)
+		if part, has := z.find(e.value); has {
+			part.Step = toValue + e.encoded
 			all = append(all, part)
 		}
 	}
-	if zonedKey && !z.exact && len(byEncodedKey(m)) < m.Len() {
+	if zonedKey && len(byEncodedKey(m)) < m.Len() {
 		z.err = cmp.Or(z.err, errTwoZones)
 	}
-	slices.SortFunc(all, func(a, b zoned) int { return cmp.Compare(a.Step, b.Step) })
+	return all
+}
+
+// keyedValue is an entry of a map within a value.
+type keyedValue struct {
+	encoded    string
+	key, value reflect.Value
+}
+
+func (z *zones) sorted(m reflect.Value) (all []keyedValue) {
+	for key, value := range m.Seq2() {
+		all = append(all, keyedValue{z.encoded(key), key, value})
+	}
+	slices.SortFunc(all, func(a, b keyedValue) int { return cmp.Compare(a.encoded, b.encoded) })
 	return all
 }
 
@@ -270,11 +286,8 @@ func (z *zones) with(v reflect.Value, of zoned) reflect.Value {
 
 func (z *zones) putTime(v reflect.Value, of zoned) {
 	t, _ := reflect.TypeAssert[*time.Time](v.Addr())
-	switch {
-	case of.Zone != nil:
+	if of.Zone != nil {
 		*t = t.In(z.locate(*of.Zone))
-	case of.location != nil:
-		*t = t.In(of.location)
 	}
 }
 

@@ -1,0 +1,164 @@
+package machine
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"io"
+	"reflect"
+	"slices"
+	"time"
+
+	"github.com/vmihailenco/msgpack/v5"
+	"github.com/vmihailenco/msgpack/v5/msgpcode"
+)
+
+// A build that knows no zones stops after the last entry of an image, and its machine may expect its own data
+// there. So the zones travel in extra entries, the carriers, which come first. Such a build decodes a carrier
+// like any entry, and the real entry of the same key then replaces it.
+//
+// The first extension of MessagePack within the value of a carrier is a piece of the zones. It stands in a
+// field that no struct has, or in place of a time. A type with its own encoding has no such place, so its
+// zones follow the entries as a trailer. Either way, they begin with their length.
+
+const (
+	lengthBytes   = 8
+	timeExtension = -1
+	timeBytes     = 12 // The library takes any such bytes for a time.
+	listOfOne     = 0x91
+	mapOfOne      = 0x81
+)
+
+// carrier is the form of a value around a piece.
+type carrier struct {
+	before, after string
+	size          int // Of a piece, at most. It is 0 if a type has no place for one.
+}
+
+// carrierOf returns a form that the library decodes as a type, and that gives its piece back.
+func carrierOf(t reflect.Type) (c carrier) {
+	works := succeeds(func() bool {
+		c = placeIn(t, 0)
+		if c.size == 0 {
+			return false
+		}
+		sample := bytes.Repeat([]byte{1}, timeBytes)
+		value := c.around(sample)
+		back, _ := pieceOf(value) // After an error, it differs from the sample.
+		return bytes.Equal(back, sample) && msgpack.Unmarshal(value, reflect.New(t).Interface()) == nil
+	})
+	if !works {
+		return carrier{}
+	}
+	return c
+}
+
+func placeIn(t reflect.Type, depth int) (c carrier) {
+	switch kind := t.Kind(); {
+	case pointedTo(t) == reflect.TypeFor[time.Time](), kind == reflect.Interface && t.NumMethod() == 0:
+		c.size = timeBytes
+	case depth > cycleDepth, hasOwnEncoding(pointedTo(t)):
+	case kind == reflect.Struct:
+		c.before = string([]byte{mapOfOne, msgpcode.FixedStrLow})
+		c.size = pieceBytes
+	case kind == reflect.Pointer:
+		c = placeIn(t.Elem(), depth+1)
+	case kind == reflect.Slice, kind == reflect.Array:
+		c = placeIn(t.Elem(), depth+1)
+		c.before = string([]byte{listOfOne}) + c.before
+	case kind == reflect.Map:
+		if c = placeIn(t.Key(), depth+1); c.size > 0 {
+			c.after += encodingOf(reflect.Zero(t.Elem()))
+		} else {
+			c = placeIn(t.Elem(), depth+1)
+			c.before = encodingOf(reflect.Zero(t.Key())) + c.before
+		}
+		c.before = string([]byte{mapOfOne}) + c.before
+	}
+	return c
+}
+
+// around returns the value of a carrier. It pads a short piece.
+func (c carrier) around(piece []byte) []byte {
+	padding := make([]byte, max(0, timeBytes-len(piece)))
+	value := bytes.NewBufferString(c.before)
+	_ = newEncoder(value).EncodeExtHeader(timeExtension, len(piece)+len(padding)) // A buffer never fails.
+	return slices.Concat(value.Bytes(), piece, padding, []byte(c.after))
+}
+
+func pieceOf(value []byte) ([]byte, error) {
+	unread := bytes.NewReader(value)
+	d := msgpack.NewDecoder(unread)
+	for {
+		code, err := d.PeekCode()
+		switch {
+		case err != nil:
+		case msgpcode.IsExt(code):
+			_, n, err := d.DecodeExtHeader()
+			if err != nil {
+				return nil, err
+			}
+			return io.ReadAll(io.LimitReader(unread, int64(n)))
+		case code == listOfOne, code == mapOfOne:
+			_, err = unread.ReadByte()
+		default:
+			err = d.Skip()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
+
+// shortest returns the key for the carriers, which all repeat it.
+func shortest[K cmp.Ordered](keys []K) K {
+	if reflect.TypeFor[K]().Kind() != reflect.String {
+		return keys[len(keys)-1] // NaN would come first.
+	}
+	return slices.MinFunc(keys, func(a, b K) int {
+		return reflect.ValueOf(a).Len() - reflect.ValueOf(b).Len()
+	})
+}
+
+// readCarriers returns the zones, and how many of the entries have carried them.
+func readCarriers[K any](r *bufio.Reader, entries int) (zones []byte, carriers int, err error) {
+	d := msgpack.NewDecoder(r)
+	for carriers < entries {
+		if err := decodeInto(d, new(K)); err != nil {
+			return nil, 0, err
+		}
+		value, err := d.DecodeRaw()
+		if err != nil {
+			return nil, 0, err
+		}
+		piece, err := pieceOf(value)
+		if err != nil {
+			return nil, 0, err
+		}
+		zones = append(zones, piece...)
+		carriers++
+		if len(zones) < lengthBytes {
+			break
+		}
+		if n := binary.BigEndian.Uint64(zones); n <= uint64(len(zones)-lengthBytes) {
+			return zones[lengthBytes:][:n], carriers, nil
+		}
+	}
+	return nil, 0, io.ErrUnexpectedEOF
+}
+
+// readTrailer returns the zones that follow the entries, and takes no further byte.
+func readTrailer(r io.Reader) ([]byte, error) {
+	var n int64
+	if err := binary.Read(r, binary.BigEndian, &n); err != nil {
+		return nil, err
+	}
+	if n < 0 {
+		return nil, errors.New("their length is negative")
+	}
+	var zones bytes.Buffer
+	_, err := io.CopyN(&zones, r, n)
+	return zones.Bytes(), err
+}
