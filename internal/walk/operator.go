@@ -290,6 +290,7 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
 	}
 	c.Limits = node.Limits{Window: window, CheckpointBytes: o.scaled(2 * floodBytes), CheckpointBatches: 32}
+	c.Storage.Unforced = o.unmarked
 	o.observe(c)
 	if small(&c.Storage); o.Tended {
 		o.name(h, c)

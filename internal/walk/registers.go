@@ -42,7 +42,7 @@ type shop struct {
 	origin  *stock  // The backup that it has begun on, or nil.
 	posts   []*post // In the order of their numbers.
 
-	snapshots bool // See Setting.
+	setting Setting
 
 	ledger *ledger // Of listKey, to which all clients append.
 	// cold has the acknowledged values of keys that are written once. A deleted key has an empty one.
@@ -134,7 +134,7 @@ func (s *shop) close() {
 func (k *keeper) found(founders int, origin *stock) {
 	k.shop = &shop{
 		trial: &trial{TB: k.t}, origin: origin, ledger: newLedger(view{}), cold: map[string]string{},
-		cuts: map[[2]process.ID]bool{}, snapshots: k.Snapshots,
+		cuts: map[[2]process.ID]bool{}, setting: k.Setting,
 	}
 	if origin != nil {
 		k.ledger, k.cold = newLedger(origin.list), maps.Clone(origin.cold)
@@ -180,6 +180,7 @@ func (s *shop) those(quality func(*post) bool) (ids []process.ID) {
 
 // configure writes the file of a newcomer. Its peers are the founders, as the manual says.
 func (s *shop) configure(id process.ID, c *node.Config) {
+	c.Storage.Unforced = s.setting.unmarked
 	if c.Join {
 		joinAs(c, s.post(id).address)
 	}
@@ -205,7 +206,7 @@ func (s *shop) open(c node.RegistersConfig) (_ *node.Registers, err error) {
 	}
 	p.started = true
 	p.Registers, err = node.OpenRegisters(c)
-	if err == nil && s.snapshots && p.early == nil && !c.Join {
+	if err == nil && s.setting.Snapshots && p.early == nil && !c.Join {
 		p.early = snapshot(c.Storage.FS, p.id)
 	}
 	return p.Registers, err

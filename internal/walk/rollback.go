@@ -75,10 +75,11 @@ func withRollBack[O degrader](seed uint64, next func(O) (Step, bool)) func(O) (S
 // rollBack is the step in one cluster. The functions are those of its operator.
 type rollBack struct {
 	Step
-	cluster *nodetest.Cluster
-	voters  []process.ID
-	all     []process.ID // The processes that run.
-	early   vfs.FS       // The snapshot of P from the founding, or nil.
+	cluster   *nodetest.Cluster
+	voters    []process.ID
+	all       []process.ID // The processes that run.
+	early     vfs.FS       // The snapshot of P from the founding, or nil.
+	unaccused bool         // See Setting.
 
 	start func(id process.ID)
 	end   func(how Kind, id process.ID) // How is Stop, Kill or PowerCut.
@@ -118,6 +119,9 @@ func (r rollBack) take() {
 	}
 	r.endCopy()
 
+	if r.unaccused {
+		_ = r.cluster.Files(r.P).Remove(r.P.String() + "/starts.json") // A file system in memory does not fail.
+	}
 	r.endAll(Stop, witnesses)
 	r.start(r.P)
 	r.startAll(ignorant)

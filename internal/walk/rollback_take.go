@@ -28,12 +28,13 @@ func (o *operator) rollBack(s Step) {
 	h := o.hosts[s.P]
 	rollBack{
 		Step: s, cluster: o.cluster, voters: o.now.Members, all: o.everybody(), early: h.early,
-		start: func(id process.ID) { o.start(o.hosts[id]) },
-		end:   func(how Kind, id process.ID) { o.suffer(Step{Do: how, P: id}) },
-		write: func(id process.ID) error { return o.write(o.hosts[id], 0) },
-		files: func() vfs.FS { return h.program.Node().Config().Storage.FS },
-		err:   func() error { return h.program.Node().Err() },
-		drop:  h.release,
+		unaccused: o.unaccused,
+		start:     func(id process.ID) { o.start(o.hosts[id]) },
+		end:       func(how Kind, id process.ID) { o.suffer(Step{Do: how, P: id}) },
+		write:     func(id process.ID) error { return o.write(o.hosts[id], 0) },
+		files:     func() vfs.FS { return h.program.Node().Config().Storage.FS },
+		err:       func() error { return h.program.Node().Err() },
+		drop:      h.release,
 	}.take()
 }
 
@@ -50,11 +51,12 @@ func (k *keeper) rollBack(s Step) {
 	p := k.post(s.P)
 	rollBack{
 		Step: s, cluster: k.cluster, voters: k.now.Acceptors(), all: k.now.Members(), early: p.early,
-		start: func(id process.ID) { k.cluster.Start(id) },
-		end:   k.halt,
-		write: func(id process.ID) error { return k.append(k.post(id)) },
-		files: func() vfs.FS { return p.Config().Storage.FS },
-		err:   func() error { return p.Err() },
+		unaccused: k.unaccused,
+		start:     func(id process.ID) { k.cluster.Start(id) },
+		end:       k.halt,
+		write:     func(id process.ID) error { return k.append(k.post(id)) },
+		files:     func() vfs.FS { return p.Config().Storage.FS },
+		err:       func() error { return p.Err() },
 		drop: func() {
 			_ = p.Close() // The error is why it has ended.
 			p.Registers = nil

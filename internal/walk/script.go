@@ -49,6 +49,9 @@ type Setting struct {
 	Snapshots bool
 
 	reckless bool // The operator ignores the assumptions of the variant.
+	// These switch off a rule against outdated copies, which a RollBack must notice.
+	unmarked  bool // No process tells its mark.
+	unaccused bool // A proved copy forgets its accuser.
 }
 
 // Script is a walk that can be played again.
