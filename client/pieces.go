@@ -11,7 +11,8 @@ import (
 	"paxon/tob"
 )
 
-// mostPieces is how many ended requests of a Stream may wait for Receive. Each holds a connection.
+// mostPieces is how many ended requests of a Stream may wait for Receive, besides its last one. Each holds a
+// connection.
 const mostPieces = 8
 
 // pieces carries a Stream whose header a proxy has withheld. A request then gets its answers only after its
@@ -20,6 +21,7 @@ const mostPieces = 8
 // A piece stays open until the process has begun to answer the one before, and takes the messages of further
 // flushes meanwhile. So frequent flushes share a request, and no piece overtakes another inside a proxy that
 // collects bodies. The sender never waits for the receiver: while mostPieces are unread, the open one grows.
+// CloseSend ends that one too, so all messages are delivered without a Receive.
 type pieces struct {
 	ctx    context.Context
 	client *Client
@@ -28,7 +30,9 @@ type pieces struct {
 	// flushed has the open piece while that holds only whole messages. Either the sender takes it back to add
 	// more, or run takes it to end it. CloseSend closes the channel.
 	flushed chan *Stream
-	ended   chan *Stream // In the order of sending. It is closed behind the last piece.
+	ended   chan *Stream  // In the order of sending. It is closed behind the last piece.
+	unread  chan struct{} // It has a token for each piece in ended, and one for the piece that run awaits.
+	closed  chan struct{} // Closed behind flushed. The last piece needs no token.
 	failed  atomic.Pointer[error]
 
 	// These belong to the sender.
@@ -42,7 +46,8 @@ type pieces struct {
 func startPieces(ctx context.Context, c *Client, name tob.Client) *pieces {
 	p := &pieces{
 		ctx: ctx, client: c, name: name,
-		flushed: make(chan *Stream, 1), ended: make(chan *Stream, mostPieces),
+		flushed: make(chan *Stream, 1), ended: make(chan *Stream, mostPieces+1),
+		unread: make(chan struct{}, mostPieces), closed: make(chan struct{}),
 	}
 	go p.run()
 	return p
@@ -88,9 +93,21 @@ func (p *pieces) flush(messages int) {
 	p.writing = nil
 }
 
+// close says that no further message comes. It must be called once, after flush.
+func (p *pieces) close() {
+	close(p.flushed)
+	close(p.closed)
+}
+
 // run ends one piece after the other, and hands each to the receiver.
 func (p *pieces) run() {
 	for {
+		select {
+		case p.unread <- struct{}{}:
+		case <-p.closed:
+		case <-p.ctx.Done():
+			return
+		}
 		piece, err := p.next(p.flushed)
 		if errors.Is(err, errNoPiece) {
 			close(p.ended)
@@ -99,11 +116,7 @@ func (p *pieces) run() {
 			return
 		}
 		_ = piece.CloseSend() // Its answers end with the same error.
-		select {
-		case p.ended <- piece:
-		case <-p.ctx.Done():
-			return
-		}
+		p.ended <- piece      // It has room for each token, and for the last piece.
 		<-piece.begun
 		if piece.failed != nil {
 			p.failed.Store(&piece.failed)
@@ -139,6 +152,10 @@ func (p *pieces) receive() (Answer, error) {
 				return Answer{}, err
 			}
 			p.reading = piece
+			select {
+			case <-p.unread:
+			default: // The last piece may have no token.
+			}
 		}
 		a, err := p.reading.Receive()
 		if err == nil {

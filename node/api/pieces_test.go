@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -76,7 +77,7 @@ func TestAStreamInPiecesMayAwaitEachAnswer(t *testing.T) {
 
 func TestAStreamInPiecesMayBeReadAfterItsEnd(t *testing.T) {
 	t.Parallel()
-	const messages, spaced = 1000, 9
+	const messages, spaced = 1000, 8
 	passed := make(chan struct{}, messages)
 	_, s := streamBehindGo(t, collecting(New(openNode(t)), func(int32, http.ResponseWriter) bool {
 		passed <- struct{}{}
@@ -90,6 +91,11 @@ func TestAStreamInPiecesMayBeReadAfterItsEnd(t *testing.T) {
 	}
 	var answers []client.Answer
 	err := s.CloseSend()
+	select {
+	case <-passed:
+	case <-time.After(time.Minute):
+		require.Fail(t, "the last piece waits for a Receive")
+	}
 	for err == nil {
 		answers, err = s.ReceiveBatch(answers)
 	}
@@ -99,7 +105,7 @@ func TestAStreamInPiecesMayBeReadAfterItsEnd(t *testing.T) {
 		require.EqualValues(t, i+1, a.Sequence)
 		require.Equal(t, tob.Delivered, a.Status)
 	}
-	require.Len(t, passed, 1, "all other flushes share a request")
+	require.Empty(t, passed, "all other flushes share a request")
 }
 
 // CL8.
