@@ -68,8 +68,11 @@ func TestASurvivorGivesItsMessagesAndAnError(t *testing.T) {
 	h := api.New(cutOff(t).Node(3))
 	c := clientOf(t, func(w http.ResponseWriter, r *http.Request) { impatiently(h, w, r) })
 	g, _ := groupOf(t, time.Minute, &front{Client: c})
+	dead := clientOf(t, func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) })
+	amongDead, _ := groupOf(t, time.Minute, &front{Client: dead}, &front{Client: c}, &front{Client: dead})
 	for _, all := range []iter.Seq2[client.Delivery, error]{
 		c.Deliveries(t.Context(), tob.Position{}, false), g.Deliveries(t.Context(), tob.Position{}, false),
+		amongDead.Deliveries(t.Context(), tob.Position{}, false),
 	} {
 		got, err := readAll(all)
 		require.Equal(t, "a", got)
