@@ -66,14 +66,10 @@ func (s *sender) dropExpired(ctx context.Context) bool {
 // checkUndelivered returns nil if no unanswered message is delivered. It asks the gateway that has answered
 // "expired", because another one may be behind.
 func (s *sender) checkUndelivered(ctx context.Context) error {
-	var g gateway = s.processes[s.at]
-	if s.quorum != nil {
-		g = s.quorum
-	}
 	ctx, cancel := lookup.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	from := tob.Position{Instance: max(s.earliest, s.last.Instance, s.name.Born)}
-	for d, err := range g.Deliveries(ctx, from, false) {
+	for d, err := range s.gateway().Deliveries(ctx, from, false) {
 		if err != nil {
 			return err
 		}

@@ -8,12 +8,19 @@ import (
 	"io"
 
 	"paxon/client"
+	"paxon/internal/lookup"
+	"paxon/register"
 	"paxon/tob"
 )
 
 // With --client, an earlier run may have used the sequences of the next lines, for these or for other lines.
 // The process refuses a line whose sequence is taken, but a stream would deliver the lines behind it. So no
-// line is streamed before the deliveries have shown that its sequence is unused.
+// line is streamed before the deliveries have shown that its sequence is unused. If they cannot be read, as
+// behind a proxy or after a truncation, the lines go alone until the position of one shows that it is new.
+//
+// The process cannot compare a line whose message it has truncated. Such a line fails the command, unless the
+// earlier run has also delivered a later line of this input under the same sequence. The run then counts as a
+// retry. A process can compare each client's last message until it restarts, so a true retry has such a line.
 
 // usedBefore is printed for a line that the process cannot compare with the message under its sequence.
 const usedBefore = "sequence used before"
@@ -22,11 +29,19 @@ const usedBefore = "sequence used before"
 type repetition struct {
 	possible   bool // The next sequence may be one of them.
 	blind      bool // The process keeps no history, so it shows no deliveries and compares no line.
-	uncompared int  // How often usedBefore was printed.
+	unreadable bool // The deliveries have failed for this batch.
+	fresh      bool // A line was delivered at or above present. That is no proof if the process was behind.
+
+	marked  bool              // The sender has asked for present.
+	present register.Instance // The next instance before the remaining lines were sent, 0 if not known.
+	moved   bool              // The sender has looked for a process with a history.
+
+	uncompared int // How often usedBefore was printed, and no line of the earlier run has matched since.
+	retried    int // How often it was printed before such a line.
 }
 
 // unsure reports whether the next lines must not be streamed.
-func (r repetition) unsure() bool { return r.possible && !r.blind }
+func (r repetition) unsure() bool { return r.possible && !r.blind && !r.fresh }
 
 // skipRepeated compares the next lines with the deliveries behind the last printed position. It prints the
 // positions of those that an earlier run has delivered, and returns their number. If the deliveries cannot be
@@ -54,11 +69,70 @@ func (s *sender) skipRepeated(ctx context.Context, lines [][]byte, w io.Writer) 
 		s.repetition.possible = false
 		return nil
 	})
+	s.repetition.unreadable = failed != nil
 	s.repetition.blind = refusedAs(failed, "not a learner")
 	if err := s.print(answers, w); err != nil {
 		return 0, err
 	}
 	return len(answers), taken
+}
+
+// markPresent asks for the next instance, once the sender must tell the earlier run's lines by their
+// positions. A new client tells it, and costs nothing.
+func (s *sender) markPresent(ctx context.Context) {
+	r := &s.repetition
+	if r.marked || !r.unreadable && r.uncompared == 0 {
+		return
+	}
+	r.marked = true
+	ctx, cancel := lookup.WithTimeout(ctx, s.timeout)
+	defer cancel()
+	if unused, err := s.gateway().NewClient(ctx); err == nil {
+		r.present = unused.Born
+	}
+}
+
+// learnFrom takes the position of a line that has gone alone.
+func (s *sender) learnFrom(ctx context.Context, at tob.Position) {
+	r := &s.repetition
+	if r.present == 0 {
+		return
+	}
+	if at.Instance >= r.present {
+		r.fresh = true
+	} else if r.uncompared > 0 && !s.lacksHistory(ctx) {
+		r.retried += r.uncompared
+		r.uncompared = 0
+	}
+}
+
+// lacksHistory reports whether the process that has answered last says that it keeps no history. It then
+// gives the position of a client's last message for any payload.
+func (s *sender) lacksHistory(ctx context.Context) bool {
+	if s.sign != nil {
+		return false
+	}
+	own := askAll(ctx, s.processes[s.at:s.at+1], s.timeout, (*client.Client).Status)[0]
+	return own.value.NoHistory
+}
+
+// moveToHistory leaves a process without a history for one that can compare lines, and reports whether it
+// has. It tries that once.
+func (s *sender) moveToHistory(ctx context.Context) bool {
+	if s.repetition.moved || len(s.processes) == 1 {
+		return false
+	}
+	s.repetition.moved = true
+	if !s.lacksHistory(ctx) {
+		return false
+	}
+	for at, other := range askAll(ctx, s.processes, s.timeout, (*client.Client).Status) {
+		if other.err == nil && !other.value.NoHistory && other.value.Ready {
+			s.at = at
+			return true
+		}
+	}
+	return false
 }
 
 // forgotten returns what to print for a line whose sequence is delivered at a position that is not known.
@@ -79,10 +153,18 @@ func saysDelivered(err error) bool {
 
 // verdict is the error of the command, whose lines have ended with err. It fails if one may be lost.
 func (s *sender) verdict(err error) error {
-	if err != nil || s.repetition.uncompared == 0 {
+	if err != nil {
 		return Advise(err)
 	}
-	return fmt.Errorf("client %v has used %d of these sequences before, and the process no longer has those "+
-		"messages to compare: each line marked %q is delivered if the earlier run has sent the same one; "+
-		"otherwise send it again without --client", s.name, s.repetition.uncompared, usedBefore)
+	r := s.repetition
+	if r.uncompared > 0 {
+		return fmt.Errorf("client %v has used %d of these sequences before, and the process does not have "+
+			"those messages to compare: each line marked %q is delivered if the earlier run has sent the "+
+			"same one; otherwise send it again without --client", s.name, r.retried+r.uncompared, usedBefore)
+	}
+	if r.retried > 0 {
+		s.note("the process can no longer compare the %d lines marked %q: this run counts as a retry, "+
+			"because an earlier one has sent the same line behind them", r.retried, usedBefore)
+	}
+	return nil
 }

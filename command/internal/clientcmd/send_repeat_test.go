@@ -2,8 +2,10 @@ package clientcmd
 
 import (
 	"fmt"
+	"io"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -118,4 +120,81 @@ func TestALineThatCannotBeComparedFailsTheCommand(t *testing.T) {
 			require.NoError(t, err, "a process that is not upgraded yet is believed as before")
 		}
 	}
+}
+
+func TestFreshLinesShareAStreamWithoutTheDeliveries(t *testing.T) {
+	r := newRerun(t, func(w http.ResponseWriter, r *http.Request) bool {
+		hidden := r.Method == http.MethodGet
+		if hidden {
+			w.WriteHeader(http.StatusForbidden)
+		}
+		return hidden
+	})
+	printed, err := r.send(t, linesOfDay("mon", 0, 200))
+	require.NoError(t, err)
+	require.Len(t, strings.Fields(printed), 200)
+	require.Less(t, r.requests.Load(), int64(10))
+}
+
+// forget answers as a process that cannot compare the messages up to a sequence, and reports whether it has.
+func forget(w http.ResponseWriter, r *http.Request, upTo uint64) bool {
+	sequence, err := strconv.ParseUint(r.Header.Get("Paxon-Sequence"), 10, 64)
+	if err != nil || sequence > upTo {
+		return false
+	}
+	w.WriteHeader(http.StatusConflict)
+	_, _ = io.WriteString(w, `{"error":"gone","status":"forgotten","outcome":"unknown"}`)
+	return true
+}
+
+func TestARunIsARetryIfALaterLineMatches(t *testing.T) {
+	const unsure = "of these sequences before"
+	for name, c := range map[string]struct {
+		forgotten    uint64
+		input, error string
+	}{
+		"the same lines":       {9, linesOfDay("mon", 0, 10), ""},
+		"and more":             {9, linesOfDay("mon", 0, 30), ""},
+		"other lines":          {9, linesOfDay("tue", 0, 30), "as a new client"},
+		"fewer lines":          {9, linesOfDay("mon", 0, 9), unsure},
+		"only new lines match": {10, linesOfDay("tue", 0, 30), unsure},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var upTo atomic.Uint64
+			r := newRerun(t, func(w http.ResponseWriter, r *http.Request) bool {
+				return forget(w, r, upTo.Load())
+			})
+			_, err := r.send(t, linesOfDay("mon", 0, 10))
+			require.NoError(t, err)
+			upTo.Store(c.forgotten)
+			printed, err := r.send(t, c.input)
+			require.EqualValues(t, c.forgotten, strings.Count(printed, usedBefore))
+			if c.error == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, c.error)
+			}
+		})
+	}
+}
+
+func TestARetryLeavesAProcessWithoutAHistory(t *testing.T) {
+	r := newRerun(t, nil)
+	first, err := r.send(t, linesOfDay("mon", 0, 10))
+	require.NoError(t, err)
+	proposer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !forget(w, r, 9) { // One answer serves for a status, a new client and the last message.
+			_, _ = io.WriteString(w, `{"process":2,"noHistory":true,"client":"p2.1.1.9","instance":2}`)
+		}
+	}))
+	defer proposer.Close()
+
+	r.to = []string{proposer.URL, r.to[0]}
+	second, err := r.send(t, linesOfDay("mon", 0, 10))
+	require.NoError(t, err)
+	require.Equal(t, first, second)
+
+	r.to = r.to[:1]
+	_, err = r.send(t, linesOfDay("tue", 0, 10))
+	require.ErrorContains(t, err, "has used 9 of these sequences before", "its last position proves nothing")
 }

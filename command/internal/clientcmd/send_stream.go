@@ -23,10 +23,12 @@ const deliveredBefore = "delivered before"
 // batch broadcasts lines that have arrived together, and prints their positions. Whatever goes wrong with a
 // stream, the rest of the batch goes through send, which tries again and explains errors.
 func (s *sender) batch(ctx context.Context, lines [][]byte, w io.Writer) error {
+	s.repetition.unreadable = false // Each batch tries once.
 	for streaming := s.sign == nil; len(lines) > 0; {
 		n := s.streamable(lines)
 		needsClient := !s.named || s.wasQuiet() // Only send asks for one.
-		if !streaming || n < fewestStreamed || needsClient {
+		needsSign := s.repetition.unsure() && s.repetition.unreadable
+		if !streaming || n < fewestStreamed || needsClient || needsSign {
 			if err := s.send(ctx, lines[0], w); err != nil {
 				return err
 			}
@@ -38,7 +40,6 @@ func (s *sender) batch(ctx context.Context, lines [][]byte, w io.Writer) error {
 			if err != nil {
 				return err
 			}
-			streaming = !s.repetition.unsure()
 			lines = lines[skipped:]
 			continue
 		}
