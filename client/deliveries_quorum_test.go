@@ -35,7 +35,8 @@ func (s *survivor) RoundTrip(r *http.Request) (*http.Response, error) {
 		_, _ = answer.Write(envelope.AppendDelivery(nil, tob.Position{Instance: 1}, "p1.1.1.1", 1, 0))
 		_ = answer.CloseWithError(s.awaitQuorum(r.Context()))
 	}()
-	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{headerCluster: {"demo"}}, Body: body}, nil
+	header := http.Header{headerCluster: {"demo"}}
+	return &http.Response{StatusCode: http.StatusOK, Header: header, Body: body}, nil
 }
 
 func TestAReadWaitsForAQuorumOnce(t *testing.T) {
