@@ -185,9 +185,10 @@ func TestOpenRefusesWhatAFailedBeginCannotRemove(t *testing.T) {
 func TestBeginNeedsAll(t *testing.T) {
 	backup, _, _ := backedUp(t)
 	run(t, nodetest.Config{}, beginning(t, backup, map[process.ID]bool{3: true}), func(c *cluster) {
-		c.do(c.at[1], "b", 1)
+		_, err := c.at[1].Do(c.within(3*time.Second), []byte("b"))
+		require.ErrorIs(c.t, err, machine.ErrNoEffect)
+		require.ErrorContains(c.t, err, "it is not connected to p3")
 		require.ErrorIs(c.t, c.at[3].Read(c.within(3*time.Second), nil), context.DeadlineExceeded)
-		c.agree(map[string]int{"b": 1}, 1, 2)
 	})
 }
 

@@ -369,10 +369,12 @@ func TestTheFirstTermWaitsForAllReplicas(t *testing.T) {
 
 func TestAFirstVersionNeedsOnlyAMajority(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, _ *counter) {
-		if c.FirstVersion = 1; c.Node.Process == 3 {
-			c.FirstVersion = 0 // The others refuse it, as they do an earlier build.
-		}
+		c.FirstVersion = 1
 	}, func(c *cluster) {
+		c.Stop(3)
+		require.NoError(c.t, c.Files(3).RemoveAll("p3"))
+		c.prepare = nil // The others refuse a replica without FirstVersion, as they do an earlier build.
+		c.Start(3)
 		c.do(c.next(c.lead(c.ctx, 2)), "a", 1)
 		c.fails(c.at[3], "a", machine.ErrNoEffect, node.ErrNoLeader)
 	})

@@ -106,16 +106,19 @@ func TestAFounderOfAnotherBackupStaysOutside(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			right, wrong := backupOf(t, "test", x.right), backupOf(t, "other", x.wrong)
-			runRestored(t, inventedName, backups{1: right, 2: right, 3: wrong}, func(c *cluster) {
+			files := backups{1: right, 2: right, 3: wrong}
+			runRestored(t, inventedName, files, func(c *cluster) {
+				c.parted(1, 3, "the same file")
+				c.fails(c.at[1], "b", machine.ErrNoEffect, node.ErrNoLeader)
+				c.Stop(3)
+				require.NoError(c.t, c.Files(3).RemoveAll("p3"))
+				files[3] = right
+				c.Start(3)
 				c.do(c.at[1], "b", 1)
-				c.parted(1, 3, "the same file")
 				require.NoError(c.t, c.bringIn(4, 5))
-				c.truncate(1, 2, 4, 5)
-				c.PowerFailure(1, 2, 4, 5)
-				c.Start(4) // Only the wrong founder is there to meet.
-				c.parted(4, 3, "the same file")
-				c.Start(1, 2, 5)
-				c.parted(1, 3, "the same file")
+				c.truncate(1, 2, 3, 4, 5)
+				c.PowerFailure()
+				c.Start(1, 2, 4, 5)
 				c.agree(map[string]int{"a": 1, "b": 1}, 1, 2, 4, 5)
 			})
 		})

@@ -175,9 +175,11 @@ func (h *host) stranded() bool {
 
 // explain adds the likely reason to the error of a caller that has given up.
 func (h *host) explain(err error) error {
-	switch blocked, lag := h.blocked(), h.lag(); {
+	switch blocked, founding, lag := h.blocked(), h.node.Founding(), h.lag(); {
 	case blocked != nil:
 		return fmt.Errorf("%w (%w)", err, blocked)
+	case founding != nil:
+		return fmt.Errorf("%w (%w) (%w)", err, node.ErrNoLeader, founding)
 	case h.node.Leader() == 0:
 		return fmt.Errorf("%w (%w)", err, node.ErrNoLeader)
 	case h.stranded():

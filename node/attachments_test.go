@@ -38,7 +38,6 @@ func TestTheAttachmentsOfAVariant(t *testing.T) {
 		"admission pledge lives":       {Variant: "winter"},
 		"admission pledge":             {Variant: "fall+spring"},
 		"admission pledge roles":       {Variant: "roles=pal.pal.a"},
-		"admission pledge founding":    {Variant: "quorums=3:1"},
 		"admission pledge sharedDisks": {Variant: "summer"},
 		"admission pledge memoryDisks": {Variant: "summer", Memory: "segments"},
 		"admission pledge rowTable":    {Variant: "table", Memory: "segments"},

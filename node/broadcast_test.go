@@ -18,7 +18,7 @@ import (
 func lonely(t *testing.T, change func(c *Config)) (*cluster, *Node) {
 	t.Helper()
 	c := newCluster(t, 3, "paxos", change)
-	c.open(1)
+	c.foundAndOpen(1)
 	c.nodes[1].drain = time.Millisecond
 	return c, c.nodes[1]
 }

@@ -33,7 +33,7 @@ func BenchmarkCatchUp(b *testing.B) {
 		config.Storage.Unforced = false
 		c.configs[id] = config
 	}
-	c.open(1, 2)
+	c.foundAndOpen(1, 2)
 	c.broadcast(1, "again")
 
 	for _, unit := range []string{"catch-up-sec", "restart-sec"} {

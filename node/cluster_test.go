@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -91,6 +93,30 @@ func (c *cluster) open(ids ...process.ID) {
 		c.nodes[id] = n
 		c.relays[id].Point(n.Addr().String(), n.ended)
 	}
+	if len(c.nodes) == len(c.configs) {
+		c.awaitFounding()
+	}
+}
+
+// awaitFounding lets the founders agree, unless one refuses another. A test may then close one at once.
+func (c *cluster) awaitFounding() {
+	refuses := func(n *Node) bool { return n.Err() != nil || n.links.Stats().Refused > 0 }
+	for _, n := range c.nodes {
+		for n.Founding() != nil && !slices.ContainsFunc(slices.Collect(maps.Values(c.nodes)), refuses) {
+			require.NoError(c.t, c.ctx.Err(), n.Founding())
+			ctx, cancel := context.WithTimeout(c.ctx, 10*time.Millisecond)
+			_ = n.AwaitFounding(ctx)
+			cancel()
+		}
+	}
+}
+
+// foundAndOpen founds the cluster, and leaves only the given processes running, each in its second start.
+func (c *cluster) foundAndOpen(ids ...process.ID) {
+	c.t.Helper()
+	c.open()
+	c.close()
+	c.open(ids...)
 }
 
 // close closes the given processes, or all.

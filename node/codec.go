@@ -14,7 +14,7 @@ func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) 
 	for i, m := range seasons.Added() {
 		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
-	types = append(types, report.Durable{})
+	types = append(types, report.Durable{}, offer{})
 	return wire.New(kind, append(types, digest.Report{}, digest.Configured{}, report.Receiving{})...)
 }
 

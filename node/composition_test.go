@@ -80,30 +80,23 @@ func TestProcessesWithOtherParametersAreRefused(t *testing.T) {
 		_, err := alone.Broadcast(c.ctx, []byte("alone"))
 		ended <- err
 	}()
-	c.broadcast(1, "by two of three")
 	c.until(3, func(s Status) bool {
 		return contains(s.Links.Refusal, "votes=1.1.1", "votes=1.1.9", "the same parameters")
 	})
-	c.broadcast(2, strings.Fields(strings.Repeat("meanwhile ", 50))...)
+	require.Error(t, alone.Founding())
 	c.close(3)
 	require.ErrorIs(t, <-ended, ErrClosed)
 }
 
-// A cluster begins with a majority of its processes. Then the votes decide.
-func TestQuorumsOfOnesOwnBeginWithAMajority(t *testing.T) {
+// A cluster begins with all its processes. Then the votes decide.
+func TestQuorumsOfOnesOwnBeginWithAllFounders(t *testing.T) {
 	c := newCluster(t, 3, "", func(config *Config) { config.Composition = votes(t, 3, 1, 1) })
-	c.open(1)
-	members := c.ids()
-	v := *c.configs[1].Composition
-	require.NoError(t, (&founding{node: c.nodes[1]}).host(nil, &v))
-	enough := v.Enough
-	require.False(t, enough(true, members, members[:1]), "p1 has met no other process")
-	require.True(t, enough(true, members, members[:2]))
-	c.open(2)
-	c.broadcast(1, "by two of three")
-	require.True(t, enough(true, members, members[:1]))
-	require.False(t, enough(true, members, members[1:]), "two votes of five")
+	c.open(1, 2)
+	require.ErrorContains(t, c.nodes[1].Founding(), "p3")
+	c.open(3)
+	c.broadcast(1, "by all")
 	c.close(2)
+	c.close(3)
 	c.broadcast(1, "alone")
 	c.close(1)
 	c.open(1)

@@ -59,7 +59,7 @@ func (c Config) inspect(variant, records string) error {
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
 	}, c.Storage)
-	err = cmp.Or(err, c.checkBarred())
+	err = cmp.Or(err, c.checkMounted(), c.checkBarred())
 	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage),
 		AtKey("disks", c.checkDisksUnused()))
 }
@@ -79,6 +79,6 @@ func (c RegistersConfig) CheckDirectory() error {
 		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
 		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
 	}, c.Storage)
-	err = cmp.Or(err, c.founding().checkBarred(), c.checkFounding())
+	err = cmp.Or(err, c.founding().checkMounted(), c.founding().checkBarred(), c.checkFounding())
 	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }

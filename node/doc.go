@@ -127,7 +127,6 @@ package node
 //	memoryDisks  Disks, in memory     Host.Memory from Config.Memory
 //	rowTable     Rows                 Host.Rows from Config.Memory
 //	keys         Liars                Host.Signer from Config.Keys; links that distrust; evidence
-//	founding     Enough               quorums are majorities too, until a majority was met
 //
 // # Founders stay
 //
@@ -140,8 +139,11 @@ package node
 // next start. Greetings compare all three as well. Both sides refuse, with the reason in the log and in
 // Status.
 //
+// A founder on a new directory takes no part until all founders have agreed on the directory of each: see
+// charter.go. Until then its list may be corrected, and Founding says whom it awaits.
+//
 // The founders of a process with Join are not compared. A directory of Registers keeps its founders and
-// quorums from its first vote until the members change. Its greetings refuse quorums that miss its own.
+// quorums from the founding until the members change. Its greetings refuse quorums that miss its own.
 //
 // # Directories stay
 //

@@ -16,9 +16,9 @@ func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
 	_, n := lonely(t, nil)
 	var c link.Config
 	n.recognize(&c, seasons.Paxos(), "", func(process.ID) string { return "" })
-	require.NoError(t, c.Met(2, "first", link.Start{}))
-	require.ErrorIs(t, c.Met(2, "other", link.Start{}), link.ErrUnknown)
-	require.NoError(t, c.Met(2, "first", link.Start{}))
+	require.NoError(t, c.Met(4, "first", link.Start{}))
+	require.ErrorIs(t, c.Met(4, "other", link.Start{}), link.ErrUnknown)
+	require.NoError(t, c.Met(4, "first", link.Start{}))
 }
 
 func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {

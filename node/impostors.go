@@ -14,9 +14,8 @@ import (
 // of its instances is counted here. The configuration that makes a newcomer a member names its directory,
 // because the leader has heard the newcomer. So all votes of such a member come from one directory.
 //
-// A founder votes before any configuration names its directory, and so may an auxiliary, for which no leader
-// waits. A peer that has never met such a process cannot tell an emptied directory from its first one. A
-// refusal of every unknown directory would keep a new cluster from starting. docs/grades.md has the remedy.
+// The charter names the directories of the founders. But an auxiliary may vote before anything names its
+// directory, because no leader waits for it. docs/grades.md states that limit.
 
 // checkHome returns a *strangerError if a configuration names another directory of a process.
 func (n *Node) checkHome(c *tob.Configuration, p process.ID, directory string) error {

@@ -29,6 +29,9 @@ func (n *Node) AwaitLatest(ctx context.Context) error {
 	if ctx.Err() != nil {
 		return n.cause(ctx)
 	}
+	if err := n.AwaitFounding(ctx); err != nil {
+		return err
+	}
 	read, err := ask(ctx, n.running, n.latest.join)
 	if err != nil {
 		return err

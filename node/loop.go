@@ -16,6 +16,8 @@ type loop struct {
 	card    *memory.Card // Nil without segments.
 	hosted  hosted
 	marks   *marks
+	// founding sees each packet before the parts. It may be nil.
+	founding *founding
 	// atATime is after how many packets the guards are evaluated within an iteration, 0 for only at its end.
 	// A process may read more instances at a time than a leader may have open. There would be no room for the
 	// last ones, because the first are not delivered yet. No process would send them again.
@@ -96,7 +98,9 @@ func (l *loop) handle() {
 		if l.atATime > 0 && i > 0 && i%l.atATime == 0 {
 			l.hosted.guards()
 		}
-		l.hosted.receive(a.from, a.packet)
+		if l.founding == nil || !l.founding.takes(a.from, a.packet) {
+			l.hosted.receive(a.from, a.packet)
+		}
 	}
 	l.busy = len(l.mail.submissions) > 0
 	for _, s := range l.mail.submissions {

@@ -16,7 +16,7 @@ import (
 // of them is sent again. It delivers all.
 func TestManyInstancesInOneIterationAreDelivered(t *testing.T) {
 	c := newCluster(t, 3, "fall+spring", nil)
-	c.open(3)
+	c.foundAndOpen(3)
 	n := c.nodes[3]
 	count := register.Instance(10 * n.options.Limits.Ahead)
 	round := register.Round{Number: 1, Process: 1, Incarnation: 1}

@@ -31,6 +31,7 @@ func TestOperationsOfTheFiveVariants(t *testing.T) {
 		noVotes  = "lost their votes"
 		stranger = "has come with the directory"
 		used     = "is new, but p1 has used the shared disk"
+		waits    = "waits for the founding"
 	)
 	type cells [5]string
 	variants := cells{"paxos", "winter", "spring", "summer", "fall"}
@@ -40,7 +41,7 @@ func TestOperationsOfTheFiveVariants(t *testing.T) {
 		want cells
 	}{
 		{"empty directory", (*operated).emptyDirectory, cells{stranger, stranger, stranger, used, stranger}},
-		{"empty and alone", (*operated).emptyAndAlone, cells{noLeader, noLeader, noLeader, used, noLeader}},
+		{"empty and alone", (*operated).emptyAndAlone, cells{waits, waits, waits, used, waits}},
 		{"lost majority", (*operated).lostMajority, cells{noLeader, noLeader, noLeader, serves, noLeader}},
 		{"majority returns", (*operated).majorityReturns, cells{serves, noVotes, serves, serves, serves}},
 		{"all killed", (*operated).allKilled, cells{serves, noVotes, serves, serves, serves}},

@@ -13,7 +13,7 @@ import (
 
 func TestReadyWithALeaderOnly(t *testing.T) {
 	c := newCluster(t, 3, "paxos", nil)
-	c.open(1)
+	c.foundAndOpen(1)
 	ctx, cancel := context.WithTimeout(c.ctx, time.Millisecond)
 	defer cancel()
 	require.ErrorIs(t, c.nodes[1].AwaitLeader(ctx), ErrNoLeader)

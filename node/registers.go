@@ -53,6 +53,7 @@ type changes struct {
 	room  *semaphore.Weighted
 	over  int64 // How many requests have ended in this iteration.
 
+	held   []*registerCall    // The requests that wait for the founding.
 	open   int                // How many requests have begun, and not ended.
 	broken time.Time          // The first reconnect while they wait. An answer makes it zero.
 	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.
@@ -84,8 +85,12 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 }
 
 func (l *changes) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
-func (l *changes) guards()                                  { l.parts.Turn() }
 func (l *changes) leads() bool                              { return false }
+
+func (l *changes) guards() {
+	l.beginHeld()
+	l.parts.Turn()
+}
 
 func (l *changes) ended() {
 	if l.over > 0 {
@@ -98,7 +103,7 @@ func (l *changes) ended() {
 // it, also after a failure. The errors are those of Open.
 func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	config = deep.Copy(config)
-	if err := cmp.Or(config.Check(), config.founding().checkBarred()); err != nil {
+	if err := cmp.Or(config.Check(), config.founding().checkMounted(), config.founding().checkBarred()); err != nil {
 		return nil, err
 	}
 	log, err := config.logger()
@@ -127,7 +132,7 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	}
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.variant(),
-		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
+		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()), Founds: !config.Join,
 	}
 	if err := r.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
@@ -156,7 +161,7 @@ func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
 
 // start builds the process on its open storage, and runs it.
 func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
-	packets, err := wire.New(r.config.codec(), append(anys(caspaxos.Messages()), report.Durable{})...)
+	packets, err := wire.New(r.config.codec(), append(anys(caspaxos.Messages()), report.Durable{}, offer{})...)
 	if err != nil {
 		return err
 	}
@@ -181,6 +186,9 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	r.greet(&config, variant)
 	defer close(r.built)
+	if err := r.openFounding(&config, r.foundingHost()); err != nil {
+		return err
+	}
 	if err := r.startLinks(config); err != nil {
 		return err
 	}
@@ -199,6 +207,9 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		"copies": r.loop.parts.Copies(), "epoch": r.loop.parts.Configuration().Epoch,
 	}).Info("process started")
 	r.logFounding(r.config.founding())
+	if err := r.founding.start(); err != nil {
+		return err
+	}
 	r.warnIfUnsound(variant.Check(len(r.config.Peers)))
 	if r.config.Storage.Unforced {
 		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
@@ -279,7 +290,8 @@ func (r *Registers) connected(p process.ID) {
 		if r.loop.open > 0 && r.loop.broken.IsZero() {
 			r.loop.broken = time.Now()
 		}
-		if r.metAllPeers() {
+		r.founding.connected(p)
+		if r.metAllPeers() && !r.founding.waits.Load() {
 			r.loop.parts.RecordFounding()
 		}
 		r.loop.marks.connected(p)

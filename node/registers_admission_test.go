@@ -132,14 +132,18 @@ func TestTheWrongDirectoryOfANonVoterCanBeForgotten(t *testing.T) {
 	})
 }
 
-func TestAFounderOfRegistersMayListAFutureMember(t *testing.T) {
+func TestAnUpgradedFounderOfRegistersMayListAFutureMember(t *testing.T) {
+	upgraded := false
 	config := nodetest.Config{Configure: func(id process.ID, c *node.Config) {
-		if id == 3 {
+		if id == 3 && upgraded {
 			c.Peers[4] = nodetest.Address(4)
 		}
 	}}
 	withRegisters(t, config, func(t *testing.T, c *keyed) {
 		t.Helper()
+		c.unbind()
+		upgraded = true
+		c.start("first", 3)
 		require.NoError(t, c.set(3, 1, time.Second))
 		c.start("first", 4)
 		c.edit(1, adding([]process.ID{4}))

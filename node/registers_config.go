@@ -28,7 +28,7 @@ type RegistersConfig struct {
 	// "winter". With the last two there is no list of keys, no garbage collection and no change of members.
 	Registers string
 	// Peers are the processes that the cluster began with, this one included, with the host:port that the
-	// others dial. An address in the cluster's own configuration is tried first. After its first vote, a
+	// others dial. An address in the cluster's own configuration is tried first. After the founding, a
 	// directory refuses other ids, Prepare or Accept with a *storage.AgreedError, until the members change.
 	Peers map[process.ID]string
 	// Addresses are those of Config.

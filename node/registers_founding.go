@@ -14,8 +14,9 @@ import (
 // With other settings, its quorums could miss those that have acknowledged a change. So a directory is bound
 // to its founding, which is the first configuration:
 //
-//   - The binding is durable before the first vote. Until then, an operator can correct the settings.
-//   - A directory with votes and no binding is restored, or from an earlier build. Its next start binds it.
+//   - The binding is durable before the charter. Until then, an operator can correct the settings.
+//   - A directory of an earlier build has no charter. It is bound before its first vote, or at its next start
+//     if it has voted.
 //   - The binding ends once a change of members is complete. The settings then give only addresses.
 //
 // The binding is in agreed.json, where CheckDirectory can read it beside a running process. The record of
@@ -76,6 +77,15 @@ func (c RegistersConfig) checkFounding() error {
 	return compareFounding(c.Dir, recorded, foundingText(c.initial()))
 }
 
+// foundingHost returns what the founding needs. The founders must agree on the quorums too.
+func (r *Registers) foundingHost() foundingHost {
+	h := foundingHost{loop: r.loop.loop, founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected}
+	if !r.config.Join {
+		h.terms = foundingText(r.config.initial())
+	}
+	return h
+}
+
 // foundedBy reports whether a configuration is the first one, and has a process as a founder.
 func foundedBy(c caspaxos.Configuration, p process.ID) bool {
 	return c.Epoch == foundingEpoch && slices.Contains(c.Proposers, p)
@@ -123,7 +133,7 @@ func (b *binding) open(c RegistersConfig, parts *caspaxos.Process) error {
 		return nil // A stored configuration overrides the settings, so they do no harm.
 	}
 	b.due = wanted
-	if parts.HasVoted() {
+	if parts.HasVoted() && !b.host.founding.waits.Load() { // A founder that waits has only a backup's copies.
 		return b.bind()
 	}
 	return nil

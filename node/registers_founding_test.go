@@ -81,9 +81,10 @@ func (c *refiled) refuses(file fileEdit, recorded string) {
 func (c *refiled) write() { require.NoError(c.t, c.set(3, 1, time.Second)) }
 
 // unbind stops p3, and leaves its directory as an earlier build would.
-func (c *refiled) unbind() {
+func (c *keyed) unbind() {
 	c.Stop(3)
 	require.NoError(c.t, c.Files(3).Remove("first/agreed.json"))
+	require.NoError(c.t, c.Files(3).Remove("first/charter.json"))
 }
 
 func (c *refiled) writeAndCollect() {
@@ -96,15 +97,17 @@ func (c *refiled) writeAndCollect() {
 
 func TestRegistersThatHaveVotedRefuseAnotherFounding(t *testing.T) {
 	for name, vote := range map[string]func(c *refiled){
-		"written":   (*refiled).write,
-		"collected": (*refiled).writeAndCollect,
-		"only promised, and met nobody": func(c *refiled) {
-			c.Stop()
-			c.start("second", 3)
+		"written":      (*refiled).write,
+		"collected":    (*refiled).writeAndCollect,
+		"only founded": func(*refiled) {},
+		"upgraded, and only promised": func(c *refiled) {
+			c.Stop(1, 2)
+			c.unbind()
+			c.takes(firstFile)
 			require.Error(c.t, c.set(3, 1, time.Second))
 		},
 		"filled by a sweep": func(c *refiled) {
-			c.Stop(3)
+			c.unbind()
 			require.NoError(c.t, c.set(1, 1, time.Second))
 			c.takes(firstFile)
 		},
@@ -124,9 +127,10 @@ func TestRegistersThatHaveVotedRefuseAnotherFounding(t *testing.T) {
 			items := func(yield func(backup.Item, error) bool) {
 				yield(backup.Item{Key: "k", Version: 1}, nil)
 			}
-			c.takes(func(of *node.RegistersConfig) {
+			c.file = func(of *node.RegistersConfig) {
 				require.NoError(c.t, node.RestoreRegisters(*of, items))
-			})
+			}
+			c.start(c.dir, 1, 2, 3)
 		},
 		"in a change of members": func(c *refiled) {
 			c.edit(1, adding([]process.ID{4})) // p4 is down, so the change waits.
@@ -199,7 +203,7 @@ func TestFoundersOfRegistersRefuseQuorumsThatMissTheirOwn(t *testing.T) {
 	for _, typo := range []fileEdit{listingPeers(1, 2, 3, 4, 5), acceptingAt([]process.ID{3})} {
 		synctest.Test(t, func(t *testing.T) {
 			c := newRefiled(t, firstFile)
-			c.Stop(3)
+			c.unbind()
 			require.NoError(t, c.set(1, 1, time.Second))
 			c.takes(typo)
 			require.Contains(t, c.status(3).Links.Peers[1].Problem, "their quorums do not overlap")

@@ -48,6 +48,9 @@ func newRegistersCluster(t testing.TB, change func(c *RegistersConfig)) *registe
 		}
 	})
 	c.open(c.members...)
+	for _, r := range c.running {
+		require.NoError(t, r.AwaitFounding(ctx))
+	}
 	return c
 }
 

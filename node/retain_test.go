@@ -151,7 +151,7 @@ func TestTheLimitOutlastsARestart(t *testing.T) {
 	c := newCluster(t, 3, "paxos", func(c *Config) {
 		c.AbsentBytes, c.Options.Limits.CheckpointBatches = 24*size, 2
 	})
-	c.open(1, 2)
+	c.foundAndOpen(1, 2)
 	at := c.broadcast(1, slices.Repeat([]string{large("", size)}, 40)...)
 	c.close(1, 2)
 	c.open(1)
@@ -169,7 +169,8 @@ func TestTheLimitInWinter(t *testing.T) {
 	c := newCluster(t, 3, "winter", func(c *Config) {
 		c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = 100, 1<<20, 2
 	})
-	c.open(1, 2)
+	c.open()
+	c.close(3)
 	c.broadcast(1, large("", 1000))
 	c.until(1, func(s Status) bool { return s.HeldFor == 3 })
 	c.open(3)

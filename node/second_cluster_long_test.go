@@ -52,19 +52,17 @@ func meetings() []meeting {
 		{"two grown to five", "12", "345", "", "12", true, "345", "345", "", "12"},
 		{"three, one wiped", "123", "", "", "1", false, "23", "23", "", "1"},
 		{"three, one wiped, one down", "123", "", "", "1", false, "2", "", "", "1"},
-		{"three, two wiped", "123", "", "", "12", true, "3", "12", "", ""},
-		{"three, two wiped, no write", "123", "", "", "12", false, "3", "", "12", ""},
+		{"three, two wiped", "123", "", "", "12", false, "3", "", "", "12"},
 		{"three beside a leftover", "123", "4", "", "123", true, "4", "123", "", ""},
 		{"three beside a leftover, no write", "123", "4", "", "123", false, "4", "123", "", ""},
 		{"three beside two leftovers", "123", "45", "", "123", true, "45", "123", "", ""},
-		{"three grown to five, two wiped", "123", "45", "", "12", true, "345", "345", "", "12"},
+		{"three grown to five, two wiped", "123", "45", "", "12", false, "345", "345", "", "12"},
 		{"three, replaced", "123", "4", "123", "123", true, "4", "4", "", "123"},
-		{"three shrunk to one", "123", "", "12", "12", true, "3", "3", "", "12"},
+		{"three shrunk to one", "123", "", "12", "12", false, "3", "3", "", "12"},
 		{"three shrunk to one, all wiped", "123", "", "12", "123", true, "3", "123", "", ""},
 		{"five, one wiped", "12345", "", "", "1", false, "2345", "2345", "", "1"},
-		{"five, two wiped", "12345", "", "", "12", false, "345", "345", "12", ""},
-		{"five, three wiped", "12345", "", "", "123", true, "45", "123", "", ""},
-		{"five, three wiped, no write", "12345", "", "", "123", false, "45", "", "123", ""},
+		{"five, two wiped", "12345", "", "", "12", false, "345", "345", "", "12"},
+		{"five, three wiped", "12345", "", "", "123", false, "45", "", "", "123"},
 		{"five beside a leftover", "12345", "6", "", "12345", true, "6", "12345", "", ""},
 	}
 }
@@ -174,6 +172,8 @@ func (s *site) meet() {
 	if s.start(s.wiped, "new"); s.write {
 		require.NoError(s.t, s.writeAt(1))
 		elapse(time.Second)
+	} else if s.wiped != "" && s.wiped != s.founders {
+		require.Error(s.t, s.writeAt(1), "some founders are enough for a second cluster")
 	}
 	s.start(s.old, "old")
 }

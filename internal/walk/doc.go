@@ -112,6 +112,12 @@
 //	               cannot know the lost one; an emptied newcomer takes no vote even then
 //	OW23 Collects  once all members run, the copies of deleted keys go, also at a member that was down
 //
+// Founding walks have a careless operator, for all four subjects. From the first start on, that operator
+// empties directories, starts processes before their mounts, and rolls back the disks of founders that wait.
+// These walks judge OW2 at their end, OW5, and:
+//
+//	OW30 Keeps     a process that acknowledges a write has all writes that were acknowledged before
+//
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
 // timing may take several plays. The test prints each seed before its walk, so a panic follows its seed.
 // Shared disks are real files, so TMPDIR=/dev/shm saves time.
@@ -119,4 +125,5 @@
 //	go test ./internal/walk -run TestWalks -walk.first 1000 -walk.count 5000
 //	go test ./internal/walk -run TestWalks -walk.variant winter -walk.count 200
 //	go test ./internal/walk -run TestRegisterWalks -walk.registers 300
+//	go test ./internal/walk -run TestFoundingWalks -walk.foundings 1000
 package walk

@@ -88,6 +88,8 @@ type engine struct {
 	monitor *metrics.Monitor
 	// members carries out PAXON.MEMBERS. It is nil if the members never change.
 	members func(ctx context.Context, args []string) ([]string, error)
+	// awaitFounding is node.Node.AwaitFounding.
+	awaitFounding func(ctx context.Context) error
 }
 
 // openEngine starts the engine.
@@ -99,21 +101,21 @@ func (p *Process) openEngine(c Config) (engine, error) {
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{Engine: e, replica: e, peers: e.Node(), monitor: e.Monitor()}, nil
+		return engine{e, e, e.Node(), e.Monitor(), nil, e.Node().AwaitFounding}, nil
 	}
 	if c.Engine == OrderedEngine {
 		e, err := ordered.Open(machine.Config{Node: broadcast})
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{e, e, e.Node(), e.Monitor(), orderedMembers{e.Node()}.run}, nil
+		return engine{e, e, e.Node(), e.Monitor(), orderedMembers{e.Node()}.run, e.Node().AwaitFounding}, nil
 	}
 	r, err := node.OpenRegisters(ofRegisters)
 	if err != nil {
 		return engine{}, err
 	}
 	p.Registers = r
-	return engine{registers.New(r), r, r, metrics.OfRegisters(r), p.members}, nil
+	return engine{registers.New(r), r, r, metrics.OfRegisters(r), p.members, r.AwaitFounding}, nil
 }
 
 // commands returns the commands that only some engines have.

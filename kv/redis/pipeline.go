@@ -158,13 +158,21 @@ func (c *client) carryOut() error {
 	return nil
 }
 
-// refused follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.
+// refused follows Config.ReadOnly and Await. MISCONF is the code of Redis for a server that cannot save.
 func (c *call) refused() error {
 	writes := func(one *call) bool { return one.command.write }
-	readOnly, t := c.server.config.ReadOnly, c.transaction
-	if readOnly != nil && (writes(c) || t != nil && slices.ContainsFunc(t.calls, writes)) {
-		if err := readOnly(); err != nil {
+	config, t := &c.server.config, c.transaction
+	if !writes(c) && (t == nil || !slices.ContainsFunc(t.calls, writes)) {
+		return nil
+	}
+	if config.ReadOnly != nil {
+		if err := config.ReadOnly(); err != nil {
 			return replyError("MISCONF " + err.Error())
+		}
+	}
+	if config.Await != nil {
+		if err := config.Await(c.ctx); err != nil {
+			return replyError("ERR not carried out: " + err.Error())
 		}
 	}
 	return nil

@@ -315,3 +315,19 @@ func TestAnAddressInUseIsNamed(t *testing.T) {
 	require.ErrorAs(t, err, &inUse)
 	require.Equal(t, l.Addr().String(), inUse.Address)
 }
+
+func TestAWaitingFounderRefusesABroadcast(t *testing.T) {
+	c := openCluster(t, 2)
+	c.Stop()
+	require.NoError(t, c.Files(1).RemoveAll("p1"))
+	c.Start(1)
+	n := c.Node(1)
+	const reason, target = "it is not connected to p2", "/v1/broadcast?timeout=1ms"
+	require.Contains(t, do(n, http.MethodGet, readyPath, "").Body.String(), reason)
+	for _, headers := range [][]string{nil, {clientHeader, newClient(t, n), sequenceHeader, "1"}} {
+		w := do(n, http.MethodPost, target, "a", headers...)
+		require.Equal(t, http.StatusServiceUnavailable, w.Code)
+		require.Contains(t, w.Body.String(), reason)
+		require.Contains(t, w.Body.String(), `"outcome":"not delivered"`)
+	}
+}

@@ -245,8 +245,15 @@ func TestRegistersAreReadyWithAQuorum(t *testing.T) {
 	first := open(1)
 	m := patient(OfRegisters(first))
 	require.NoError(t, m.Healthy(t.Context()))
-	require.ErrorContains(t, m.Ready(t.Context()), "p1 reaches only [p1] of the acceptors [p1 p2 p3]")
-	open(2)
+	require.ErrorContains(t, m.Ready(t.Context()), "it is not connected to p2, p3")
+	second, third := open(2), open(3)
+	require.NoError(t, first.AwaitFounding(t.Context()))
+	require.NoError(t, second.AwaitFounding(t.Context()))
+	require.NoError(t, third.Close())
+	require.Eventually(t, func() bool {
+		peers, _ := first.PeerLinks()
+		return !peers[3].Connected
+	}, time.Minute, time.Millisecond)
 	_, err = first.Read(t.Context(), "key")
 	require.NoError(t, err)
 	samples := scrape(t, m)
@@ -254,6 +261,9 @@ func TestRegistersAreReadyWithAQuorum(t *testing.T) {
 		"paxon_ready": 1, "paxon_members": 3, "paxon_peer_connected p2": 1, "paxon_peer_connected p3": 0,
 	}))
 	require.Greater(t, samples["paxon_disk_size_bytes"], samples["paxon_disk_free_bytes"])
+	require.NoError(t, second.Close())
+	require.Eventually(t, func() bool { return m.Ready(t.Context()) != nil }, time.Minute, time.Millisecond)
+	require.ErrorContains(t, m.Ready(t.Context()), "p1 reaches only [p1] of the acceptors [p1 p2 p3]")
 	require.NoError(t, first.Close())
 	require.ErrorIs(t, m.Ready(t.Context()), node.ErrClosed)
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -48,7 +49,7 @@ type incarnation struct {
 	awaited atomic.Bool
 }
 
-// New starts a cluster. It ends with the test.
+// New starts a cluster, and waits until it is founded. It ends with the test.
 func New(t testing.TB, config Config) *Cluster {
 	t.Helper()
 	config = config.complete()
@@ -68,7 +69,21 @@ func New(t testing.TB, config Config) *Cluster {
 	c.network = newNetwork(c.ids, config.Bandwidth)
 	t.Cleanup(c.close)
 	c.Start(c.ids[:config.Processes]...)
+	c.awaitFounding()
 	return c
+}
+
+// foundingTime is how long New waits for the founding.
+const foundingTime = 10 * time.Second
+
+// awaitFounding lets the founders agree, so that a test may stop one at once. Founders whose configurations
+// differ never agree, which a test may intend.
+func (c *Cluster) awaitFounding() {
+	ctx, cancel := context.WithTimeout(c.t.Context(), foundingTime)
+	defer cancel()
+	for _, id := range c.Running() {
+		_ = c.members[id].now.Load().node.AwaitFounding(ctx)
+	}
 }
 
 // close ends all processes. It fails the test if one has ended by itself.

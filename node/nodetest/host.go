@@ -1,6 +1,8 @@
 package nodetest
 
 import (
+	"context"
+
 	"github.com/sirupsen/logrus"
 
 	"paxon/node"
@@ -10,6 +12,7 @@ import (
 type host interface {
 	Done() <-chan struct{}
 	Err() error
+	AwaitFounding(ctx context.Context) error
 	Fail(why error)
 	Close() error
 	Log() logrus.FieldLogger

@@ -44,10 +44,38 @@ func (s *Storage) agree(id Identity) error {
 	if err != nil {
 		return err
 	}
-	if left := s.missing(id.Members); f.Agreed[agreedMembers] == "" && left != "" {
-		return &AgreedError{Dir: s.dir, What: agreedMembers, Found: left + " and others", Wanted: id.Members}
+	charter, err := s.Charter()
+	if err != nil {
+		return err
 	}
-	return s.compare(f, id.facts()...)
+	if charter.Blank() {
+		delete(f.Agreed, agreedMembers)
+	}
+	if f.Agreed[agreedMembers] == "" && id.Members != "" {
+		if err := s.checkUnrecorded(id.Members, charter); err != nil {
+			return err
+		}
+	}
+	if err := s.compare(f, id.facts()...); err != nil {
+		return err
+	}
+	return s.openCharter(id.Founds)
+}
+
+// checkUnrecorded compares the members with what a directory knows of them without agreed.json.
+func (s *Storage) checkUnrecorded(members string, charter Charter) error {
+	if founders := charter.members(); founders != "" && founders != members {
+		return &AgreedError{Dir: s.dir, What: agreedMembers, Found: founders, Wanted: members}
+	}
+	// A build that writes starts.json can change the members, so a peer need not be a founder.
+	recent, err := exists(s.fs, s.dir, startsName)
+	if err != nil || recent {
+		return err
+	}
+	if left := s.missing(members); left != "" {
+		return &AgreedError{Dir: s.dir, What: agreedMembers, Found: left + " and others", Wanted: members}
+	}
+	return nil
 }
 
 // facts are the fields of an Identity that agreed.json has.
@@ -115,11 +143,8 @@ func (s *Storage) compare(f agreedFile, facts ...fact) error {
 
 // missing returns the peers that this process has talked to and that are not among the members. It is for
 // directories of older builds, which have not written down the members. The result is empty if there are
-// none, or if members may change.
+// none.
 func (s *Storage) missing(members string) string {
-	if members == "" {
-		return ""
-	}
 	var missing []string
 	listed := strings.Split(members, ", ")
 	for _, p := range slices.Sorted(maps.Keys(*s.peers.known.Load())) {

@@ -98,6 +98,7 @@ func TestMembersThatWereMet(t *testing.T) {
 		require.NoError(t, err)
 	}
 	require.NoError(t, s.Close())
+	require.NoError(t, fs.Remove(s.path(startsName))) // The builds without agreed.json had none.
 	_, err := Open(testDir, agreeing("p1, p3", ""), testOptions(fs))
 	require.ErrorContains(t, err, "belongs to the cluster of p2 and others, not of p1, p3")
 	s, err = Open(testDir, agreeing("p1, p2, p3", ""), testOptions(fs))

@@ -38,6 +38,8 @@ type Identity struct {
 	Members, Limits string
 	// Keys names the public keys of the processes. It is empty if they sign nothing.
 	Keys string
+	// Founds says that the process is a founder, whose first start waits for the others: see Charter.
+	Founds bool
 }
 
 // identityFile is the content of identity.json.

@@ -43,7 +43,7 @@ func (s *Storage) rehearse(id Identity, volatile bool) (err error) {
 	if err := durable.MakeDir(memory, s.dir); err != nil {
 		return err
 	}
-	for _, name := range []string{identityName, agreedName, peersName} {
+	for _, name := range []string{identityName, agreedName, peersName, startsName, charterName} {
 		err := vfs.CopyAcrossFS(s.fs, s.path(name), memory, s.path(name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err

@@ -46,8 +46,8 @@ const (
 	fewerRuns    = "it has had far fewer runs than the default"
 	oneMachine   = "its members are fixed, and it does not survive a restart of its one machine"
 
-	emptiedFounder = "an emptied founder or auxiliary votes at that process, and acknowledged writes can " +
-		"be lost: check that directories in /v1/status lists all voters"
+	unmetAuxiliary = "once emptied, it votes at each process that has never met it: check that " +
+		"directories in /v1/status lists all voters"
 )
 
 // graded gives several names one grade.
@@ -89,7 +89,7 @@ func FeatureGrades() []Graded {
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts",
 			"the units for systemd", "shared disks on ext4"),
-		graded(Experimental, emptiedFounder, "a cluster in which a process has not met all voters"),
+		graded(Experimental, unmetAuxiliary, "an auxiliary that was added before the leader had met it"),
 		graded(Experimental, "only one test has run them, on NFS 4.2 of one kernel", "shared disks on NFS"),
 		graded(Experimental, "no test has run them", "shared disks on other file systems"),
 		graded(Experimental, "neither the model checker nor paxon torture runs them",

@@ -8,6 +8,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"paxon/cmd/paxon/cluster"
 	"paxon/history"
 	"paxon/history/journals"
+	reports "paxon/internal/report"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -183,6 +185,9 @@ func (r *round) run(ctx context.Context, work workload) error {
 	if err := r.startAll(ctx, fail); err != nil {
 		return err
 	}
+	if err := r.awaitFounding(ctx); err != nil {
+		return err
+	}
 	if err := r.suffer(ctx); err != nil {
 		return err
 	}
@@ -218,6 +223,19 @@ func (r *round) startAll(ctx context.Context, fail context.CancelCauseFunc) erro
 		group.Go(func() error { return m.start(started) })
 	}
 	return errors.Join(group.Wait(), context.Cause(ctx))
+}
+
+// awaitFounding keeps the time of the founding out of the round. A crash-stop process that is killed before
+// it would keep the others waiting for good.
+func (r *round) awaitFounding(ctx context.Context) error {
+	return r.eventually(ctx, "a founded cluster", func() (string, error) {
+		for _, m := range r.members[:r.Processes] {
+			if problem := m.status(r.Patience).Problem; strings.Contains(problem, reports.Founding) {
+				return problem, nil
+			}
+		}
+		return "", nil
+	})
 }
 
 // suffer is the phase with faults. It returns when all faults and the last calls have ended.

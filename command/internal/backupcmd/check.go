@@ -32,6 +32,11 @@ func Check(ctx context.Context, dir string, out io.Writer) (err error) {
 	if !s.Registers() {
 		report += fmt.Sprintf("decided %s\n", decided(s.Header(backup.Broadcast)))
 	}
+	if s.Unvoted() {
+		report += "it has never voted on this directory\n"
+	} else {
+		report += "it has taken part in its cluster, and may have voted: do not empty this directory\n"
+	}
 	if why := s.Barred(); why != nil {
 		report += fmt.Sprintf("warning: %v\n", why)
 	}

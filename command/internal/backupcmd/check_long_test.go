@@ -47,6 +47,7 @@ func TestACheckNamesTheDamagedSnapshot(t *testing.T) {
 	var out bytes.Buffer
 	require.NoError(t, Check(t.Context(), dir, &out))
 	require.Contains(t, out.String(), "of p1 are whole")
+	require.Contains(t, out.String(), "may have voted: do not empty")
 	ended, cancel := context.WithCancel(t.Context())
 	cancel()
 	require.ErrorIs(t, Check(ended, dir, io.Discard), context.Canceled)

@@ -119,7 +119,7 @@ func TestADirectoryIsCheckedBetweenItsRestoreAndItsFirstStart(t *testing.T) {
 
 	var out strings.Builder
 	require.NoError(t, Check(t.Context(), config.Dir, &out))
-	require.Contains(t, out.String(), "it has no history; its snapshot is whole")
+	require.Contains(t, out.String(), "it has no history, and has never voted; its snapshot is whole")
 	err = (&Backup{Dir: config.Dir}).Take(t.Context(), pipe, Streams{Out: io.Discard, Notes: io.Discard})
 	require.ErrorContains(t, err, "it has no history")
 

@@ -33,7 +33,7 @@ func checkUnstarted(ctx context.Context, dir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	report := dir + ": no process has started on it, so it has no history"
+	report := dir + ": no process has started on it, so it has no history, and has never voted"
 	if begun.Backup != "" {
 		if err := checkImages(ctx, filepath.Join(dir, "machine")); err != nil {
 			return err

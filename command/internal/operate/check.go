@@ -35,7 +35,8 @@ cluster. The environment is ignored then. Without a file, the environment alone
 is checked.
 
 With --dir the command checks data instead. It reads all records, the history
-and the snapshots of a stopped process, and names each damaged file.
+and the snapshots of a stopped process, and names each damaged file. It also
+says whether the process may have voted on that directory.
 
 The exit status is 0 if all is valid, 2 after a mistake, and 1 after damage.`,
 		Example: `  # Before a start or a restart, as the user of the process.
