@@ -34,8 +34,30 @@ func TestMerge(t *testing.T) {
 			}
 			l.pages = append(l.pages, page)
 		}
-		keys, next := l.merge(c.accepted)
+		keys, next := l.merge(c.accepted, nil)
 		require.True(t, next.End())
-		require.Equal(t, []Listed{{"k", PlaceOf("k").At, c.exists, c.unsure, 0}}, keys, name)
+		require.Equal(t, []Listed{{"k", PlaceOf("k").At, c.exists, c.unsure, 0, nil}}, keys, name)
+	}
+}
+
+// A listed key has the state of this process only if that is the newest one.
+func TestAListedKeyIsComparedWithTheOwnCopy(t *testing.T) {
+	value, tombstone := State{Version: 3, Exists: true, Value: []byte("v")}, State{Version: 4}
+	for name, c := range map[string]struct {
+		number uint64
+		own    State
+		want   Listed
+	}{
+		"the same":      {5, value, Listed{Own: &value}},
+		"older":         {4, value, Listed{}},
+		"newer":         {6, value, Listed{}},
+		"deleted once":  {4, tombstone, Listed{}},
+		"deleted since": {6, tombstone, Listed{Unsure: true}},
+	} {
+		own := &cell{held: true}
+		own.keep(register.Copy{Written: register.Round{Number: c.number, Process: 1}, Value: c.own.Encode()})
+		var k Listed
+		k.compare(own, register.Round{Number: 5, Process: 1})
+		require.Equal(t, c.want, k, name)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"paxon/process"
+	"paxon/register"
 )
 
 // puller copies the registers of other processes to a learner (§2.3.3). It pulls from all processes in
@@ -213,6 +214,9 @@ type Listed struct {
 	At             uint64 // Its position: see Place.
 	Exists, Unsure bool
 	Bytes          int // Of the longest copy. It is 0 up to 256, or if only earlier builds hold one.
+	// Own is the state of the newest copy, if this process holds that state too. Otherwise it is nil. Its
+	// value must not be modified.
+	Own *State
 }
 
 // list lists a page of keys from a place on.
@@ -275,14 +279,19 @@ func (p *CASPaxos) listing(from process.ID, m Page) bool {
 	if config := &p.standing.Configuration; config.Prepare.Enough(l.poll.answered) {
 		l.poll.end()
 		p.listers = slices.Delete(p.listers, i, i+1)
-		l.client.listed(l.merge(config.Accept.Enough(l.poll.answered)))
+		own := p.table
+		if _, outside := l.client.(listing); !outside { // A scan needs only the keys.
+			own = nil
+		}
+		l.client.listed(l.merge(config.Accept.Enough(l.poll.answered), own))
 	}
 	return true
 }
 
 // merge merges the pages of several acceptors, up to the first place where one of them ends. Accepted says
 // whether the acceptors are an accept quorum: then a key that exists at all of them is there for sure.
-func (l *lister) merge(accepted bool) (keys []Listed, next Place) {
+// Own has the copies of this process, and may be nil.
+func (l *lister) merge(accepted bool, own *table) (keys []Listed, next Place) {
 	next = l.pages[0].Next
 	for _, page := range l.pages[1:] {
 		if page.Next.compare(next) < 0 {
@@ -314,10 +323,30 @@ func (l *lister) merge(accepted bool) (keys []Listed, next Place) {
 		}
 		if all = all[n:]; newest.Key != configurationKey {
 			unsure := exist > 0 && (exist < len(l.pages) || !accepted)
-			keys = append(keys, Listed{newest.Key, newest.At, newest.Exists, unsure, bytes})
+			k := Listed{newest.Key, newest.At, newest.Exists, unsure, bytes, nil}
+			if own != nil && k.Exists {
+				k.compare(own.find(k.Key), newest.Written)
+			}
+			keys = append(keys, k)
 		}
 	}
 	return keys, next
+}
+
+// compare adds what the cell of this process tells about a key whose newest listed copy has a value. The
+// cell may be nil.
+func (k *Listed) compare(own *cell, newest register.Round) {
+	if own == nil || !own.held {
+		return
+	}
+	switch order := own.written().Compare(newest); {
+	case order == 0:
+		if s, err := Decode(own.value); err == nil {
+			k.Own = &s
+		}
+	case order > 0 && !exists(own.value):
+		k.Unsure = true
+	}
 }
 
 // unlist ends all listers, because the configuration has changed.
