@@ -37,6 +37,8 @@
 // Expired, that the TTL has passed at this process. It then treats the item as deleted, and one decision
 // covers the deletion and the change. A read cannot just hide such an item, because another process might
 // still return it, or renew it. So the read of a key that is Due is a change too, which deletes the item.
+// Only a listing that meets many such items hides them, because it cannot wait for all deletions: see
+// ItemLister.
 //
 // A copy may accept an item that is never decided, and later another one with the same version. The Mark in
 // the header tells them apart. Without it the second item could expire by the time of the first.

@@ -56,6 +56,19 @@ type Engine interface {
 	Info() []Section
 }
 
+// ItemLister is an Engine that can show the items of listed keys without reading each key. A listing can
+// then leave out any number of keys whose TTL has passed.
+type ItemLister interface {
+	Engine
+
+	// ListItems is List, and calls see for the keys whose items this process has at hand. Each item was
+	// current at some moment of the call. There may be calls for keys that are not returned, and several at
+	// once. The rules for the function of Watch apply to see.
+	ListItems(
+		ctx context.Context, cursor uint64, count int, see func(key string, item Item),
+	) (keys []string, next uint64, err error)
+}
+
 // The section of Engine.Info about keys, and its field.
 const (
 	Keyspace     = "Keyspace"

@@ -7,28 +7,39 @@ import (
 	"sync/atomic"
 )
 
-// Observer notices that a missing key was set and deleted again. The key's version cannot show that: an
-// engine may forget the version of a deleted key, or raise it in a change that leaves the key missing.
+// Observer notices that a missing key was set and deleted again. The key's version shows that only until the
+// engine forgets the version of the deleted key.
 //
 // An Observer knows the items that Engine.Watch reports, decided or not, and those that callers pass to the
 // Expiry. Its methods are safe for concurrent use.
 type Observer struct {
 	all    *observers
 	key    string
-	newest atomic.Uint64 // The newest version in which the key has existed. It is written under all.mu.
+	skips  uint64        // Those of the engine when the observation began.
+	newest atomic.Uint64 // The newest version that shows a change. It is written under all.mu.
 }
 
-// observers has the observers that are not stopped. Its zero value is empty.
+// observers has the observers that are not stopped.
 type observers struct {
+	engine Engine
+
 	mu    sync.Mutex
 	byKey map[string][]*Observer
 	keys  atomic.Int64 // The length of byKey. While it is 0, note needs no lock.
 }
 
+// skips returns how often the engine has skipped changes of which it may keep no trace.
+func (all *observers) skips() uint64 {
+	if engine, counts := all.engine.(interface{ Skips() uint64 }); counts {
+		return engine.Skips()
+	}
+	return 0
+}
+
 // Observe begins to observe a key. The caller must call Stop.
 func (x *Expiry) Observe(key string) *Observer {
 	all := &x.observers
-	o := &Observer{all: all, key: key}
+	o := &Observer{all: all, key: key, skips: all.skips()}
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.byKey == nil {
@@ -41,7 +52,12 @@ func (x *Expiry) Observe(key string) *Observer {
 
 // note tells the observers of a key of an item that this process has seen.
 func (all *observers) note(key string, item Item) {
-	if !item.Exists || all.keys.Load() == 0 {
+	if all.keys.Load() == 0 {
+		return
+	}
+	// Only with a Transactor does a missing item prove that the key has existed. Registers also write one
+	// when they clean up after a command that has changed nothing.
+	if _, proves := all.engine.(Transactor); !item.Exists && !proves {
 		return
 	}
 	all.mu.Lock()
@@ -51,9 +67,12 @@ func (all *observers) note(key string, item Item) {
 	}
 }
 
-// ExistedAfter reports whether this process has seen the key exist in a later version than the given one.
-// After Stop it reports true, because it can no longer rule that out.
-func (o *Observer) ExistedAfter(version uint64) bool { return o.newest.Load() > version }
+// ExistedAfter reports whether this process has seen that the key existed in a later version than the given
+// one. It also reports true if it can no longer rule that out: after Stop, and after the count of an engine's
+// method Skips() uint64 has risen.
+func (o *Observer) ExistedAfter(version uint64) bool {
+	return o.newest.Load() > version || o.all.skips() != o.skips
+}
 
 // Stop ends the observation. It may be called more than once.
 func (o *Observer) Stop() {

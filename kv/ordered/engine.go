@@ -18,7 +18,7 @@ const defaultPayload = 16 << 20
 // Engine is a kv.Transactor at one process.
 type Engine struct {
 	replica *machine.Replica[*items.State]
-	state   *items.State // Only its Len and Bytes may be called outside of the replica's Read and View.
+	state   *items.State // Only Len, Bytes and Restores may be called outside of Read and View.
 	see     atomic.Pointer[func(string, kv.Item)]
 	writer  writer
 }
@@ -139,6 +139,23 @@ func (e *Engine) List(ctx context.Context, cursor uint64, count int) (keys []str
 	err = e.read(ctx, func(s *items.State) { keys, next = s.List(cursor, count) })
 	return keys, next, err
 }
+
+// ListItems implements kv.ItemLister.
+func (e *Engine) ListItems(
+	ctx context.Context, cursor uint64, count int, see func(key string, item kv.Item),
+) (keys []string, next uint64, err error) {
+	err = e.read(ctx, func(s *items.State) {
+		keys, next = s.List(cursor, count)
+		for _, key := range keys {
+			see(key, s.Get(key))
+		}
+	})
+	return keys, next, err
+}
+
+// Skips counts the snapshots that this process has restored. Watch does not report the changes that one
+// skips. The count rises before any caller sees the new state.
+func (e *Engine) Skips() uint64 { return e.state.Restores() }
 
 // Count returns how many keys exist. Unlike Len, it is a linearizable read.
 func (e *Engine) Count(ctx context.Context) (n int64, err error) {

@@ -158,6 +158,8 @@ func TestAway(t *testing.T) {
 		c.at[3].Watch(func(key string, _ kv.Item) { seen.Store(key, true) })
 		assert.Equal(t, "1", string(mustChange(t, c.at[3], "n", increment).Value))
 		assert.Positive(t, status(t, c.at[3]).Fetched)
+		assert.Positive(t, c.at[3].Skips())
+		assert.Zero(t, c.at[1].Skips())
 		_, watched := seen.Load("0")
 		assert.True(t, watched)
 

@@ -105,7 +105,9 @@ package redis
 //     Each changes by itself, and a range of them is no snapshot. While the key is being deleted, a read may
 //     return members that were deleted before.
 //   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as changed
-//     only if this process has seen it exist (kv.Observer), or a kv.Transactor still has its version.
+//     only if the engine still has its version, or a kv.Observer of this process has noticed it.
+//   - KEYS and SCAN delete at most Limits.Pipeline keys whose TTL has passed. They leave out further ones if
+//     a kv.ItemLister shows their items, and list them otherwise.
 //   - CLIENT TRACKING tells a client to forget each answer at once. Another process may change the key, and
 //     this one learns of it late.
 //   - An argument that is too long is answered by an error, and the connection continues.

@@ -105,3 +105,48 @@ func (counting) List(context.Context, uint64, int) ([]string, uint64, error) {
 func TestDBSizeListsNoKeysIfTheEngineCounts(t *testing.T) {
 	assert.Equal(t, ":7\r\n", quietServer(t, counting{kvtest.NewTransactional()}).ask("DBSIZE"))
 }
+
+// showing is a kv.ItemLister.
+type showing struct{ kv.Engine }
+
+func (s showing) ListItems(
+	ctx context.Context, cursor uint64, count int, see func(string, kv.Item),
+) ([]string, uint64, error) {
+	keys, next, err := s.List(ctx, cursor, count)
+	for _, key := range keys {
+		item, _ := s.Read(ctx, key)
+		see(key, item)
+	}
+	return keys, next, err
+}
+
+// TestAListingLeavesTheBacklog has no Expiry.Run, so the keys that the engine loses are the listing's work.
+// The process has missed that one key was set again (KV3).
+func TestAListingLeavesTheBacklog(t *testing.T) {
+	const backlog = 300
+	const scanned, both = "*2\r\n$1\r\n0\r\n", "*2\r\n$5\r\nagain\r\n$3\r\ncfg\r\n"
+	for command, want := range map[string]struct {
+		answer  string
+		deleted int
+	}{
+		"KEYS cfg*":                    {"*1\r\n$3\r\ncfg\r\n", 0},
+		"SCAN 0 MATCH cfg* COUNT 1000": {scanned + "*1\r\n$3\r\ncfg\r\n", 0},
+		"KEYS *":                       {both, 0},
+		"SCAN 0 COUNT 1000":            {scanned + both, 0},
+		"KEYS k1?":                     {"*0\r\n", 10},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			engine := kvtest.NewMemory()
+			s, other := quietServer(t, showing{unwatched{engine}}), quietServer(t, engine)
+			s.ask("SET again old PX 1000")
+			s.ask("SET cfg v PX 1001")
+			other.ask("SET again new")
+			for i := range backlog {
+				s.ask(fmt.Sprintf("SET k%d v PX 1000", i))
+			}
+			<-time.After(time.Second)
+			assert.Equal(t, want.answer, s.ask(command), command)
+			assert.Equal(t, fmt.Sprintf(":%d\r\n", backlog+2-want.deleted), s.ask("DBSIZE"), command)
+		})
+	}
+}

@@ -88,7 +88,7 @@ func (s *steps) apply(now []current, exec *call) ([]edit, any) {
 	server := exec.server
 	if s.watched != nil {
 		for i, key := range s.watched.keys {
-			if !s.watched.found[key].still(now[i], server.transactor != nil) {
+			if !s.watched.found[key].still(now[i]) {
 				return nil, nil
 			}
 		}

@@ -2,6 +2,7 @@ package redis
 
 import (
 	"slices"
+	"sync"
 
 	"paxon/kv"
 )
@@ -26,21 +27,23 @@ func (w *watches) cost() int {
 type watched struct {
 	exists  bool
 	version uint64
-	// observer is nil if the key existed.
-	observer *kv.Observer
+	// existed asks the observer whether the key has existed since. It is nil if the key was not missing.
+	// It keeps its first answer: when the engine retries EXEC, the observer may have seen the value of EXEC's
+	// own attempt.
+	existed func() bool
 }
 
 // still reports whether a key is unchanged. A key that is missing again may have been set and deleted since.
-// The observer shows that if this process has seen the key. An exact engine shows it in any case, while it
-// keeps the version of the deletion.
-func (w watched) still(cur current, exact bool) bool {
+// Its version shows that to every process, until the engine forgets it. The observer shows it for longer, but
+// only if this process has seen the change.
+func (w watched) still(cur current) bool {
 	switch {
 	case w.exists || cur.exists:
 		return w.exists == cur.exists && w.version == cur.version
-	case w.observer.ExistedAfter(w.version):
+	case w.existed():
 		return false
 	default:
-		return !exact || cur.version == 0 || cur.version == w.version
+		return cur.version == 0 || cur.version == w.version
 	}
 }
 
@@ -99,8 +102,10 @@ func (c *call) addWatches(keys []string, all []current, observers []*kv.Observer
 		w.keys, w.size = append(w.keys, key), w.size+len(key)
 		found := watched{exists: all[i].exists, version: all[i].version}
 		if !found.exists {
-			found.observer, observers[i] = observers[i], nil
-			w.observers = append(w.observers, found.observer)
+			observer, version := observers[i], found.version
+			observers[i] = nil
+			w.observers = append(w.observers, observer)
+			found.existed = sync.OnceValue(func() bool { return observer.ExistedAfter(version) })
 		}
 		w.found[key] = found
 	}

@@ -2,6 +2,7 @@ package redis_test
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -65,3 +66,88 @@ func TestWatchOfAMissingKey(t *testing.T) {
 		assert.Equal(t, "*1 +OK", afterWatching(t, open(), harmless...), name)
 	}
 }
+
+// retrying is an engine that applies each change twice. As with registers, Watch reports the item of the
+// first attempt, which is never decided.
+type retrying struct {
+	kv.Engine
+	see func(string, kv.Item)
+}
+
+func (r *retrying) Watch(see func(string, kv.Item)) {
+	r.see = see
+	r.Engine.Watch(see)
+}
+
+func (r *retrying) Begin(
+	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
+) (end func() (kv.Item, any, error)) {
+	if item, err := r.Read(ctx, key); err == nil && f != nil {
+		if next, _ := f(item); !item.Same(next) {
+			next.Version = item.Version + 1
+			r.see(key, next)
+		}
+	}
+	return r.Engine.Begin(ctx, key, f)
+}
+
+func TestExecIsNotAbortedByItsOwnAttempt(t *testing.T) {
+	assert.Equal(t, "*1 +OK", afterWatching(t, &retrying{Engine: kvtest.NewMemory()}))
+	assert.Equal(t, "*-1", afterWatching(t, &retrying{Engine: kvtest.NewMemory()}, "SET k 5", "DEL k"))
+}
+
+// blind is a forgetful engine whose Watch reports only deletions, as if each came in one entry with its SET.
+type blind struct {
+	forgetful
+	skips *atomic.Uint64
+}
+
+func (b blind) Watch(see func(string, kv.Item)) {
+	b.forgetful.Watch(func(key string, item kv.Item) {
+		if key == "snapshot" {
+			b.skips.Add(1)
+		} else if !item.Exists {
+			see(key, item)
+		}
+	})
+}
+
+func (b blind) Skips() uint64 { return b.skips.Load() }
+
+// TestWatchAtAProcessThatNeverSeesTheValue has the other client at another process.
+func TestWatchAtAProcessThatNeverSeesTheValue(t *testing.T) {
+	proposer := func() (mine, other kv.Engine) {
+		memory := kvtest.NewMemory()
+		return unseeing{memory}, memory
+	}
+	replica := func() (mine, other kv.Engine) {
+		memory := kvtest.NewTransactional()
+		return blind{forgetful{memory}, new(atomic.Uint64)}, unseeing{memory}
+	}
+	for name, c := range map[string]struct {
+		open     func() (mine, other kv.Engine)
+		commands []string
+		want     string
+	}{
+		"a mere proposer":            {proposer, []string{"SET k 5", "DEL k"}, "*-1"},
+		"a mere proposer, untouched": {proposer, []string{"SET k 5 XX", "DEL k"}, "*1 +OK"},
+		"one entry":                  {replica, []string{"SET k 5", "DEL k"}, "*-1"},
+		"a snapshot":                 {replica, []string{"SET snapshot 1"}, "*-1"},
+		"a replica, untouched":       {replica, []string{"SET k 5 XX", "DEL k"}, "*1 +OK"},
+	} {
+		watching, writing := c.open()
+		mine, other := talk(t, unsplit(t, watching)), talk(t, unsplit(t, writing))
+		require.Equal(t, "+OK", mine("WATCH k"))
+		for _, command := range c.commands {
+			other(command)
+		}
+		mine("MULTI")
+		mine("SET k 4")
+		assert.Equal(t, c.want, mine("EXEC"), name)
+	}
+}
+
+// unseeing is an engine whose Watch reports nothing.
+type unseeing struct{ kv.Engine }
+
+func (unseeing) Watch(func(string, kv.Item)) {}

@@ -6,6 +6,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/caspaxos"
+	"paxon/kv"
 )
 
 // One call of List fetches pages until it has enough keys. A page has room for the keys that are missing,
@@ -34,19 +35,36 @@ type part struct {
 func (e *Engine) List(
 	ctx context.Context, cursor uint64, count int,
 ) (keys []string, next uint64, err error) {
-	return list(ctx, e.page, cursor, max(count, 1))
+	return e.ListItems(ctx, cursor, count, func(string, kv.Item) {})
+}
+
+// ListItems implements kv.ItemLister. It shows no item that this process has missed.
+func (e *Engine) ListItems(
+	ctx context.Context, cursor uint64, count int, see func(key string, item kv.Item),
+) (keys []string, next uint64, err error) {
+	page := func(
+		ctx context.Context, from caspaxos.Place, most int,
+	) ([]caspaxos.Listed, caspaxos.Place, error) {
+		return e.page(ctx, from, most, see)
+	}
+	return list(ctx, page, cursor, max(count, 1))
 }
 
 // readsMost is how many keys of a page are read at a time.
 const readsMost = 64
 
-// page is a pager. If the copies disagree on whether a key exists, it reads the key.
+// page is a pager that shows items. If the copies disagree on whether a key exists, it reads the key.
 func (e *Engine) page(
-	ctx context.Context, from caspaxos.Place, most int,
+	ctx context.Context, from caspaxos.Place, most int, see func(key string, item kv.Item),
 ) (keys []caspaxos.Listed, next caspaxos.Place, err error) {
 	keys, next, err = e.process.List(ctx, from, most)
 	if err != nil {
 		return nil, next, err
+	}
+	for _, k := range keys {
+		if k.Own != nil && !k.Unsure {
+			see(k.Key, itemOf(*k.Own))
+		}
 	}
 	reads, ctx := errgroup.WithContext(ctx)
 	reads.SetLimit(readsMost)
@@ -56,7 +74,9 @@ func (e *Engine) page(
 		}
 		reads.Go(func() error {
 			state, err := e.process.Read(ctx, keys[i].Key)
-			keys[i].Exists = state.Exists
+			if keys[i].Exists = state.Exists; state.Exists {
+				see(keys[i].Key, itemOf(state))
+			}
 			return err
 		})
 	}

@@ -75,6 +75,7 @@ func (s *State) Restore(from io.Reader) error {
 		return fmt.Errorf("the snapshot has format %d, expected %d: use the build that has written it",
 			format, imageFormat)
 	}
+	s.restores.Add(1)
 	clear(s.table.shards[:])
 	s.keys.Store(0)
 	s.bytes.Store(0)

@@ -15,8 +15,8 @@ import (
 // on it, so it belongs to the format of commands.
 const Remembered = 1 << 18
 
-// State is all items at one replica. Its zero value is empty. Only Len and Bytes may be called concurrently
-// with Apply, Snapshot or Restore.
+// State is all items at one replica. Its zero value is empty. Only Len, Bytes and Restores may be called
+// concurrently with Apply, Snapshot or Restore.
 type State struct {
 	// Changed is called with each item that Apply or Restore stores, unless it is nil. The key keeps the
 	// memory of the value.
@@ -30,6 +30,7 @@ type State struct {
 	entries []entry // Memory for Apply.
 
 	keys, bytes atomic.Int64
+	restores    atomic.Uint64
 }
 
 // Contest tells all processes that a command competes for some keys.
@@ -194,3 +195,6 @@ func (s *State) Len() int64 { return s.keys.Load() }
 
 // Bytes returns the size of the keys that exist, with their values.
 func (s *State) Bytes() int64 { return s.bytes.Load() }
+
+// Restores returns how often Restore has replaced the items.
+func (s *State) Restores() uint64 { return s.restores.Load() }

@@ -1,0 +1,124 @@
+package redis
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"paxon/kv"
+)
+
+// lister lists some keys, as kv.Engine.List does.
+type lister func(ctx context.Context, cursor uint64, count int) (keys []string, next uint64, err error)
+
+// list calls do with all keys, part by part.
+func list(ctx context.Context, part lister, do func(keys []string) error) error {
+	for cursor := uint64(0); ; {
+		keys, next, err := part(ctx, cursor, listCount)
+		if err != nil {
+			return err
+		}
+		if err := do(keys); err != nil || next == 0 {
+			return err
+		}
+		cursor = next
+	}
+}
+
+// listPart is a lister of the keys that the engine has, whether their lifetimes are over or not.
+func (c *call) listPart(
+	ctx context.Context, cursor uint64, count int,
+) (keys []string, next uint64, err error) {
+	return c.listItems(ctx, cursor, count, nil)
+}
+
+// listItems is listPart. Unless see is nil, a kv.ItemLister calls it. Only FLUSHALL sees the parts of sorted
+// sets, to delete them.
+func (c *call) listItems(
+	ctx context.Context, cursor uint64, count int, see func(key string, item kv.Item),
+) (keys []string, next uint64, err error) {
+	if err := c.needs(max(c.room.work, count*perKey)); err != nil {
+		return nil, 0, err
+	}
+	c.waits()
+	if engine, shows := c.server.config.Engine.(kv.ItemLister); shows && see != nil {
+		keys, next, err = engine.ListItems(ctx, cursor, count, see)
+	} else {
+		keys, next, err = c.server.config.Engine.List(ctx, cursor, count)
+	}
+	c.goesOn()
+	if !c.command.write {
+		keys = slices.DeleteFunc(keys, func(key string) bool { return strings.HasPrefix(key, partPrefix) })
+	}
+	return keys, next, err
+}
+
+// listing is the work of one KEYS or SCAN. Like any read, it deletes the keys whose lifetime is over, so that
+// all clients agree on them. But it must not wait for a whole backlog of deletions. So it deletes a bounded
+// number, and merely leaves out the others.
+type listing struct {
+	call      *call
+	pattern   string
+	deletions int // How many more keys it may delete.
+}
+
+func (c *call) newListing(pattern string) *listing {
+	return &listing{call: c, pattern: pattern, deletions: c.server.config.Limits.Pipeline}
+}
+
+// part is a lister of the keys that match the pattern, and have not expired.
+func (l *listing) part(
+	ctx context.Context, cursor uint64, count int,
+) (keys []string, next uint64, err error) {
+	expiry := l.call.server.config.Expiry
+	var mu sync.Mutex
+	over := map[string]bool{}
+	listed, next, err := l.call.listItems(ctx, cursor, count, func(key string, item kv.Item) {
+		if expiry.Expired(key, item) {
+			mu.Lock()
+			defer mu.Unlock()
+			over[key] = true
+		}
+	})
+	if err != nil {
+		return nil, 0, err
+	}
+	var due []string
+	for _, key := range listed {
+		if is, err := l.call.matches(l.pattern, key); err != nil {
+			return nil, 0, err
+		} else if !is {
+			continue
+		}
+		keys = append(keys, key)
+		if over[key] || expiry.Due(key) {
+			due = append(due, key)
+		}
+	}
+	// That a key is due is no reason to leave it out: this process may have missed that it was set again.
+	if len(due) <= l.deletions {
+		l.deletions -= len(due)
+		err = l.call.readDue(due, over)
+	}
+	return slices.DeleteFunc(keys, func(key string) bool { return over[key] }), next, err
+}
+
+// readDue reads some keys whose lifetime is over, which deletes each unless it was set again. It notes in
+// gone whether they are missing afterwards.
+func (c *call) readDue(keys []string, gone map[string]bool) error {
+	if len(keys) == 0 {
+		return nil
+	}
+	if err := c.needsAll(keys); err != nil {
+		return err
+	}
+	return c.now(len(keys), func(one *call, i int) func() error {
+		end := one.beginRead(keys[i])
+		return func() error {
+			cur, err := end()
+			gone[keys[i]] = !cur.exists
+			return err
+		}
+	}, func() error { return nil })
+}
