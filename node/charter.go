@@ -370,7 +370,7 @@ func (f *founding) found() error {
 		return err
 	}
 	f.waits.Store(false)
-	f.loop.network.muted = false
+	f.host.setMuted()
 	close(f.founded)
 	f.host.log.WithField("founders", names(f.founders)).Info("the cluster is founded")
 	f.tellAll()

@@ -72,6 +72,7 @@ func (r *running) clear(p process.ID, i link.Introduction) error {
 		if err := r.storage.Clear(p); err != nil {
 			return err
 		}
+		r.inbox.post(r.setMuted)
 		r.log.WithField("peer", p.String()).Info("a peer that had accused this directory accepts it")
 	}
 	return r.awaitsAccusers()
@@ -88,11 +89,19 @@ func (r *running) awaitsAccusers() error {
 		"or the mount, or replace it: see %[3]s", r.id, names(accusers), stopsManual)}
 }
 
-// logAccusers tells the operator why a start takes no part.
-func (r *running) logAccusers() {
+// stayOut mutes a start on a directory with accusers, before the event loop runs. It is not enough to refuse
+// the peers, because the process may be a quorum by itself.
+func (r *running) stayOut() {
 	if err := r.awaitsAccusers(); err != nil {
+		r.setMuted()
 		r.log.WithError(err).Error("the process takes no part yet")
 	}
+}
+
+// setMuted keeps the process from voting while it waits for the founding, or for an accuser. It runs on the
+// event loop.
+func (r *running) setMuted() {
+	r.founding.loop.network.muted = r.founding.waits.Load() || r.awaitsAccusers() != nil
 }
 
 // remind adds to an introduction what this process has heard of the receiver. The mark is stored at once, or
@@ -113,7 +122,8 @@ func (r *running) saveMarks() {
 	if r.Gone() != nil || r.storage.Err() != nil {
 		return
 	}
-	if err := r.storage.SaveMarks(); err != nil { // A full disk has its own warning, and the next look retries.
+	// A full disk has its own warning, and the next look tries again.
+	if err := r.storage.SaveMarks(); err != nil {
 		r.log.WithError(err).Debug("the marks of the peers are not stored")
 	}
 }

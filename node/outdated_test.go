@@ -99,6 +99,26 @@ func TestAnAccuserWithoutItsStartsClearsNobody(t *testing.T) {
 	})
 }
 
+// The learner p2 is the accuser of the only member.
+func TestAProvedCopyIsNoQuorumByItself(t *testing.T) {
+	for _, variant := range []string{"fall+spring", "paxos", "summer"} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := nodetest.New(t, nodetest.Config{Processes: 1, Spares: 1, Variant: variant})
+				c.Start(2)
+				learner := map[process.ID]string{2: nodetest.Address(2)}
+				_, err := c.Node(1).Edit(t.Context(), node.Edit{Learn: []process.ID{2}, Addresses: learner})
+				require.NoError(t, err)
+				c.Broadcast(2, []byte("old"))
+				proveSnapshot(t, c, 1)
+				c.Stop(2)
+				c.Start(1)
+				requireOut(t, c.Node(1), "p1 stays out until p2 has checked")
+			})
+		})
+	}
+}
+
 // The accuser is killed before its regular look at the directory, which stores the marks.
 func TestAProofOutlastsACrashOfTheAccuser(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -53,7 +53,7 @@ type changes struct {
 	room  *semaphore.Weighted
 	over  int64 // How many requests have ended in this iteration.
 
-	held   []*registerCall    // The requests that wait for the founding.
+	held   []*registerCall    // The requests that wait while the network is muted.
 	open   int                // How many requests have begun, and not ended.
 	broken time.Time          // The first reconnect while they wait. An answer makes it zero.
 	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.

@@ -62,7 +62,11 @@ func walks(t *testing.T, seeds []uint64, variant string) map[walk.Kind]int {
 
 func requireEachKind(t *testing.T, taken map[walk.Kind]int) {
 	t.Helper()
+	all := []walk.Kind{walk.RollBack}
 	for kind := walk.Start; kind <= walk.Degrade; kind++ {
+		all = append(all, kind)
+	}
+	for _, kind := range all {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
 		if taken[kind] == 0 {
