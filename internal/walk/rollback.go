@@ -213,6 +213,6 @@ func copyDirectory(from, to vfs.FS, id process.ID) {
 		err = durable.SyncDir(to, "")
 	}
 	if err != nil {
-		panic(&Failure{Property: Runs, What: fmt.Sprintf("the directory of %v cannot be copied: %v", id, err)})
+		panic(&Failure{Property: Runs, What: fmt.Sprintf("the files of %v cannot be copied: %v", id, err)})
 	}
 }

@@ -135,6 +135,21 @@ func (o *operator) do(s Step, must bool) bool {
 		o.freeze(s.P)
 	case Leftover:
 		o.leftover(s.N == 1)
+	case Throttle, Burst, Degrade, RollBack, RotHistory, RotSnapshot:
+		o.troubleDisks(s)
+	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
+		must = false
+		o.tend(s)
+	default:
+		must = o.served
+		o.edit(s)
+	}
+	return must
+}
+
+// troubleDisks carries out a step that slows, loads, rolls back or damages disks.
+func (o *operator) troubleDisks(s Step) {
+	switch s.Do {
 	case Throttle:
 		o.throttle(s.P)
 	case Burst:
@@ -147,14 +162,8 @@ func (o *operator) do(s Step, must bool) bool {
 		o.rotHistory(without([]process.ID{s.P, s.Q}, 0), s.N == 1)
 	case RotSnapshot:
 		o.rotSnapshots(without([]process.ID{s.P, s.Q}, 0))
-	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
-		must = false
-		o.tend(s)
 	default:
-		must = o.served
-		o.edit(s)
 	}
-	return must
 }
 
 // suffer starts or ends processes.

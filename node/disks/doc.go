@@ -75,7 +75,7 @@
 //  4. A writer makes a missing last rename before it writes the temporary file again.
 //
 // A block that is written only once has a mark too. Marks rely on lookupcache=none. Otherwise Linux may cache
-// the absence of a block and of its mark for too long, if some program tries to open them while they are made.
+// the absence of a block and of its mark for too long, if some program opens them while they are made.
 //
 // A floor needs no mark, because a missing floor only keeps blocks. A new disk.json is prepared in the
 // directory of a process, and readers take it from there while the disk has none.

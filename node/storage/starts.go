@@ -54,7 +54,7 @@ type startsFile struct {
 	// Ends has where the log has ended after each earlier start. Marks has the last mark of each peer.
 	Ends  []Mark              `json:"ends,omitempty"`
 	Marks map[process.ID]Mark `json:"marks,omitempty"`
-	// Accusers have proved this directory outdated, each by a start of this process or by a mark of that start.
+	// Accusers have proved this directory outdated, each by a start, or by a mark of that start.
 	Accusers map[process.ID]process.Incarnation `json:"accusers,omitempty"`
 	Checksum string                             `json:"checksum"` // Of this file without it.
 }
