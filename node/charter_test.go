@@ -52,7 +52,8 @@ func TestFoundersWaitForEachOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const reason = "it is not connected to p2:"
 		logger, log := test.NewNullLogger()
-		c := unfounded(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) { c.Logger = logger }})
+		logs := func(_ process.ID, c *node.Config) { c.Logger = logger }
+		c := unfounded(t, nodetest.Config{Configure: logs})
 		c.Start(1, 3)
 		require.NoError(t, c.Node(1).Submit(t.Context(), tob.Broadcast{Payload: []byte("submitted")}, nil))
 		err := broadcastBriefly(t, c.Node(1), "refused")

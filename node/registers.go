@@ -103,7 +103,8 @@ func (l *changes) ended() {
 // it, also after a failure. The errors are those of Open.
 func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	config = deep.Copy(config)
-	if err := cmp.Or(config.Check(), config.founding().checkMounted(), config.founding().checkBarred()); err != nil {
+	home := config.founding()
+	if err := cmp.Or(config.Check(), home.checkMounted(), home.checkBarred()); err != nil {
 		return nil, err
 	}
 	log, err := config.logger()
@@ -161,7 +162,8 @@ func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
 
 // start builds the process on its open storage, and runs it.
 func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
-	packets, err := wire.New(r.config.codec(), append(anys(caspaxos.Messages()), report.Durable{}, offer{})...)
+	messages := append(anys(caspaxos.Messages()), report.Durable{}, offer{})
+	packets, err := wire.New(r.config.codec(), messages...)
 	if err != nil {
 		return err
 	}

@@ -79,7 +79,9 @@ func (c RegistersConfig) checkFounding() error {
 
 // foundingHost returns what the founding needs. The founders must agree on the quorums too.
 func (r *Registers) foundingHost() foundingHost {
-	h := foundingHost{loop: r.loop.loop, founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected}
+	h := foundingHost{
+		loop: r.loop.loop, founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected,
+	}
 	if !r.config.Join {
 		h.terms = foundingText(r.config.initial())
 	}

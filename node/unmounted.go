@@ -22,7 +22,7 @@ const (
 // checkMounted refuses a first start at or below a mount point of fstab that has nothing mounted. The true
 // directory is probably on that volume. The error is no *ConfigError, so that a supervisor tries again.
 //
-// The tables are read from the file system of the storage. One that lacks them passes, such as a program's own.
+// The tables are read from the file system of the storage. One without them passes, as in memory.
 func (c Config) checkMounted() error {
 	fs := cmp.Or(c.Storage.FS, vfs.Default)
 	if !storage.Unstarted(c.Dir, c.Storage) {

@@ -145,7 +145,8 @@ func (c *careless) beginGrown(founders int) {
 	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
 	defer cancel()
 	addresses := map[process.ID]string{c.anchor: nodetest.Address(c.anchor)}
-	if err := c.servers[0].edit(ctx, node.Edit{Add: []process.ID{c.anchor}, Addresses: addresses}); err != nil {
+	addition := node.Edit{Add: []process.ID{c.anchor}, Addresses: addresses}
+	if err := c.servers[0].edit(ctx, addition); err != nil {
 		c.fail(Ends, "%v is not added: %v", c.anchor, err)
 	}
 	c.note("%d founders have added the anchor %v", founders, c.anchor)

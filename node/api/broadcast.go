@@ -117,8 +117,8 @@ func (h *handler) deliver(
 	ctx, cancel := context.WithTimeout(ctx, timeout-body.waited)
 	defer cancel()
 	if m.Sequence == 0 || h.node.Founding() != nil {
-		// Without a sequence, the client cannot send it again safely once it was accepted. So wait for a leader
-		// before that. A founder that waits accepts no message at all.
+		// Without a sequence, the client cannot send it again safely once it was accepted. So wait for a
+		// leader before that. A founder that waits accepts no message at all.
 		if err := h.node.AwaitLeader(ctx); err != nil {
 			return tob.Position{}, err
 		}
