@@ -62,8 +62,10 @@ type ItemLister interface {
 	Engine
 
 	// ListItems is List, and calls see for the keys whose items this process has at hand. Each item was
-	// current at some moment of the call. There may be calls for keys that are not returned, and several at
-	// once. The rules for the function of Watch apply to see.
+	// current at some moment of the call. It may also return keys of which only a Read can tell whether they
+	// exist. For each of those it calls see with an item that does not exist.
+	//
+	// There may be calls for keys that are not returned. See must not block, or call the engine.
 	ListItems(
 		ctx context.Context, cursor uint64, count int, see func(key string, item Item),
 	) (keys []string, next uint64, err error)

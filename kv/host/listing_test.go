@@ -2,7 +2,6 @@ package host
 
 import (
 	"strconv"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,11 +29,8 @@ func TestEachEngineShowsTheItemsOfAListing(t *testing.T) {
 			})
 			require.NoError(t, err)
 		}
-		var mu sync.Mutex
 		shown := map[string]kv.Item{}
 		keys, _, err := engine.ListItems(t.Context(), 0, 100, func(key string, item kv.Item) {
-			mu.Lock()
-			defer mu.Unlock()
 			shown[key] = item
 		})
 		require.NoError(t, err)

@@ -150,3 +150,32 @@ func TestAListingLeavesTheBacklog(t *testing.T) {
 		})
 	}
 }
+
+// doubting is a kv.ItemLister that is sure of no key. It also lists a missing one, and fails to read another.
+type doubting struct{ kv.Engine }
+
+func (doubting) ListItems(
+	_ context.Context, _ uint64, _ int, see func(string, kv.Item),
+) ([]string, uint64, error) {
+	keys := []string{"k:there", "k:missing", "slow"}
+	for _, key := range keys {
+		see(key, kv.Item{})
+	}
+	return keys, 0, nil
+}
+
+func (d doubting) Read(ctx context.Context, key string) (kv.Item, error) {
+	if key == "slow" {
+		return kv.Item{}, context.DeadlineExceeded
+	}
+	return d.Engine.Read(ctx, key)
+}
+
+func TestAListingReadsTheUnsureKeysThatMatch(t *testing.T) {
+	s := quietServer(t, doubting{kvtest.NewMemory()})
+	s.ask("SET k:there 1")
+	const there = "*1\r\n$7\r\nk:there\r\n"
+	assert.Equal(t, there, s.ask("KEYS k:*"))
+	assert.Equal(t, "*2\r\n$1\r\n0\r\n"+there, s.ask("SCAN 0 MATCH k:*"))
+	assert.Contains(t, s.ask("KEYS *"), "-TRYAGAIN")
+}

@@ -4,7 +4,8 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"paxon/kv"
 )
@@ -60,24 +61,24 @@ func (c *call) listItems(
 type listing struct {
 	call      *call
 	pattern   string
-	deletions int // How many more keys it may delete.
+	deletions int      // How many more keys it may delete.
+	unsure    []string // The keys that it has listed, although they may be missing.
 }
 
 func (c *call) newListing(pattern string) *listing {
 	return &listing{call: c, pattern: pattern, deletions: c.server.config.Limits.Pipeline}
 }
 
-// part is a lister of the keys that match the pattern, and have not expired.
+// part is a lister of the keys that match the pattern, and have not expired. Pass them to confirm.
 func (l *listing) part(
 	ctx context.Context, cursor uint64, count int,
 ) (keys []string, next uint64, err error) {
 	expiry := l.call.server.config.Expiry
-	var mu sync.Mutex
-	over := map[string]bool{}
+	over, unsure := map[string]bool{}, map[string]bool{}
 	listed, next, err := l.call.listItems(ctx, cursor, count, func(key string, item kv.Item) {
-		if expiry.Expired(key, item) {
-			mu.Lock()
-			defer mu.Unlock()
+		if !item.Exists {
+			unsure[key] = true
+		} else if expiry.Expired(key, item) {
 			over[key] = true
 		}
 	})
@@ -92,6 +93,9 @@ func (l *listing) part(
 			continue
 		}
 		keys = append(keys, key)
+		if unsure[key] {
+			l.unsure = append(l.unsure, key)
+		}
 		if over[key] || expiry.Due(key) {
 			due = append(due, key)
 		}
@@ -102,6 +106,36 @@ func (l *listing) part(
 		err = l.call.readDue(due, over)
 	}
 	return slices.DeleteFunc(keys, func(key string) bool { return over[key] }), next, err
+}
+
+// confirmsAtOnce is how many keys confirm reads at a time.
+const confirmsAtOnce = 64
+
+// confirm reads the unsure keys, and returns the listed ones without those that are missing or have expired.
+// It comes after the last part, because a read waits long while its key is being deleted.
+func (l *listing) confirm(keys []string) ([]string, error) {
+	if len(l.unsure) == 0 {
+		return keys, nil
+	}
+	config := &l.call.server.config
+	lives := make([]bool, len(l.unsure))
+	reads, ctx := errgroup.WithContext(l.call.ctx)
+	reads.SetLimit(confirmsAtOnce)
+	l.call.waits()
+	for i, key := range l.unsure {
+		reads.Go(func() error {
+			item, err := config.Engine.Read(ctx, key)
+			lives[i] = item.Exists && !config.Expiry.Expired(key, item)
+			return err
+		})
+	}
+	err := reads.Wait()
+	l.call.goesOn()
+	gone := map[string]bool{}
+	for i, key := range l.unsure {
+		gone[key] = !lives[i]
+	}
+	return slices.DeleteFunc(keys, func(key string) bool { return gone[key] }), err
 }
 
 // readDue reads some keys whose lifetime is over, which deletes each unless it was set again. It notes in

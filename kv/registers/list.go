@@ -35,7 +35,7 @@ type part struct {
 func (e *Engine) List(
 	ctx context.Context, cursor uint64, count int,
 ) (keys []string, next uint64, err error) {
-	return e.ListItems(ctx, cursor, count, func(string, kv.Item) {})
+	return list(ctx, e.page, cursor, max(count, 1))
 }
 
 // ListItems implements kv.ItemLister. It shows no item that this process has missed.
@@ -45,7 +45,16 @@ func (e *Engine) ListItems(
 	page := func(
 		ctx context.Context, from caspaxos.Place, most int,
 	) ([]caspaxos.Listed, caspaxos.Place, error) {
-		return e.page(ctx, from, most, see)
+		listed, after, err := e.process.List(ctx, from, most)
+		for i, k := range listed {
+			if k.Unsure {
+				listed[i].Exists = true
+				see(k.Key, kv.Item{})
+			} else if k.Own != nil {
+				see(k.Key, itemOf(*k.Own))
+			}
+		}
+		return listed, after, err
 	}
 	return list(ctx, page, cursor, max(count, 1))
 }
@@ -53,18 +62,13 @@ func (e *Engine) ListItems(
 // readsMost is how many keys of a page are read at a time.
 const readsMost = 64
 
-// page is a pager that shows items. If the copies disagree on whether a key exists, it reads the key.
+// page is a pager. If the copies disagree on whether a key exists, it reads the key.
 func (e *Engine) page(
-	ctx context.Context, from caspaxos.Place, most int, see func(key string, item kv.Item),
+	ctx context.Context, from caspaxos.Place, most int,
 ) (keys []caspaxos.Listed, next caspaxos.Place, err error) {
 	keys, next, err = e.process.List(ctx, from, most)
 	if err != nil {
 		return nil, next, err
-	}
-	for _, k := range keys {
-		if k.Own != nil && !k.Unsure {
-			see(k.Key, itemOf(*k.Own))
-		}
 	}
 	reads, ctx := errgroup.WithContext(ctx)
 	reads.SetLimit(readsMost)
@@ -74,9 +78,7 @@ func (e *Engine) page(
 		}
 		reads.Go(func() error {
 			state, err := e.process.Read(ctx, keys[i].Key)
-			if keys[i].Exists = state.Exists; state.Exists {
-				see(keys[i].Key, itemOf(state))
-			}
+			keys[i].Exists = state.Exists
 			return err
 		})
 	}
