@@ -19,7 +19,7 @@ import (
 // skew is how long before its making a certificate is valid, for clocks that are behind.
 const skew = time.Hour
 
-// Authority is a CA for a test cluster. Its keys are ECDSA with P-256.
+// Authority is a CA for a test cluster, or that of a secret. Its keys are ECDSA with P-256.
 type Authority struct {
 	cert *x509.Certificate
 	key  crypto.PrivateKey
@@ -30,9 +30,13 @@ type Issued struct{ Cert, Key []byte }
 
 // NewAuthority makes a CA that is valid until a time. OpenAuthority opens files with what it has issued.
 func NewAuthority(name string, until time.Time) (*Authority, Issued, error) {
+	return newAuthority(name, time.Now().Add(-skew), until)
+}
+
+func newAuthority(name string, from, until time.Time) (*Authority, Issued, error) {
 	a := &Authority{}
 	issued, err := a.issue(&x509.Certificate{
-		Subject: pkix.Name{CommonName: name}, NotAfter: until,
+		Subject: pkix.Name{CommonName: name}, NotBefore: from, NotAfter: until,
 		IsCA: true, MaxPathLenZero: true, KeyUsage: x509.KeyUsageCertSign,
 	})
 	return a, issued, err
@@ -59,12 +63,7 @@ func (a *Authority) Expiry() time.Time { return a.cert.NotAfter }
 // Process issues the certificate of a process. It also serves for the HTTP API and the store at the hosts,
 // which are names or IP addresses.
 func (a *Authority) Process(cluster string, p process.ID, hosts []string, until time.Time) (Issued, error) {
-	c := &x509.Certificate{
-		Subject: pkix.Name{CommonName: p.String()}, NotAfter: until,
-		URIs:        []*url.URL{ProcessName(cluster, p)},
-		KeyUsage:    x509.KeyUsageDigitalSignature,
-		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
-	}
+	c := processTemplate(cluster, p, until)
 	for _, host := range hosts {
 		if ip := net.ParseIP(host); ip != nil {
 			c.IPAddresses = append(c.IPAddresses, ip)
@@ -73,6 +72,15 @@ func (a *Authority) Process(cluster string, p process.ID, hosts []string, until 
 		}
 	}
 	return a.issue(c)
+}
+
+func processTemplate(cluster string, p process.ID, until time.Time) *x509.Certificate {
+	return &x509.Certificate{
+		Subject: pkix.Name{CommonName: p.String()}, NotAfter: until,
+		URIs:        []*url.URL{ProcessName(cluster, p)},
+		KeyUsage:    x509.KeyUsageDigitalSignature,
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
+	}
 }
 
 // Client issues a certificate for a client of the HTTP API or the store. It does not pass for a process.
@@ -89,7 +97,10 @@ func (a *Authority) issue(c *x509.Certificate) (Issued, error) {
 	if err != nil {
 		return Issued{}, err
 	}
-	c.NotBefore, c.BasicConstraintsValid = time.Now().Add(-skew), true
+	c.BasicConstraintsValid = true
+	if c.NotBefore.IsZero() {
+		c.NotBefore = time.Now().Add(-skew)
+	}
 	parent, signer := a.cert, a.key
 	if parent == nil {
 		parent, signer = c, key

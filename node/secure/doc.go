@@ -6,7 +6,7 @@
 //	Uses         crypto/tls, crypto/ed25519, PEM files, another link.Network
 //	Requests     Files.Check, CheckProcess, Server, Client, Dialer, Expiry; Network; NewSecrets, ReadSecret;
 //	             NewAuthority, OpenAuthority; WaryNetwork; KeyFiles.Open, NewKey, NewSigner, NewVerifier;
-//	             Files.WatchedServer, WatchOf, Secrets.Watch, Poll
+//	             Files.WatchedServer, WatchOf, Secrets.Watch, Poll; NewSecret
 //
 // Properties:
 //

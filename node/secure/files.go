@@ -20,11 +20,15 @@ type Files struct {
 	Key string `yaml:"key,omitempty"`
 	// CA has one or more certificates. One of them must have signed the certificate of the other side.
 	CA string `yaml:"ca,omitempty"`
+	// Secret replaces the other three, and is only for the links. It is the same file at all processes, which
+	// NewSecret makes. Each process issues its own certificate with it. The file may have several secrets:
+	// the first one signs, and all are accepted.
+	Secret string `yaml:"secret,omitempty"`
 }
 
 // FileError says why a file cannot be used.
 type FileError struct {
-	// Key is "cert", "key", "ca", "private" or "public". It is empty for a file of secrets.
+	// Key is "cert", "key", "ca", "secret", "private" or "public". It is empty for a file of secrets.
 	Key string
 	// Came is what was found, with the file's path. Expected is what should have been, and what to do.
 	Came, Expected string
@@ -56,6 +60,9 @@ func (f Files) Check() error {
 // expires, or the one in CA that has signed them. If none has, the last one in CA counts. The error is a
 // *FileError; expired certificates are none. A process may use older files: see Watch.
 func (f Files) Expiry() (time.Time, error) {
+	if f.Secret != "" {
+		f = Files{CA: f.Secret}
+	}
 	if f.Cert == "" && f.CA == "" {
 		return time.Time{}, missing("cert")
 	}
@@ -88,6 +95,8 @@ type credentials struct {
 // watch reads the files, and keeps them current. Fit may be nil; it rejects credentials for their purpose.
 func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*watched[*credentials], error) {
 	switch {
+	case f.Secret != "":
+		return nil, file{"secret", f.Secret}.wrong("is only for the links", "cert, key or ca")
 	case f.Cert == "" && f.Key != "":
 		return nil, missing("cert")
 	case f.Cert != "" && f.Key == "":

@@ -15,9 +15,9 @@ import (
 	"paxon/process"
 )
 
-// CheckProcess returns a *FileError if a process cannot use the files for its links now. All three files are
-// required. The certificate must have the ProcessName, and the CA must have signed it for servers and
-// clients.
+// CheckProcess returns a *FileError if a process cannot use the files for its links now. Without Secret, the
+// other three files are required. The certificate must have the ProcessName, and the CA must have signed it
+// for servers and clients.
 func (f Files) CheckProcess(cluster string, self process.ID) error {
 	_, err := f.watchProcess(identity{cluster: cluster, self: self}, nil)
 	return err
@@ -32,6 +32,8 @@ type identity struct {
 
 func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
 	switch {
+	case f.Secret != "":
+		return f.watchSecret(of, log)
 	case f.Cert == "":
 		return nil, missing("cert")
 	case f.CA == "":

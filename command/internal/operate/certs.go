@@ -23,7 +23,7 @@ and client gets NAME.sign.key and a line in public.keys, unless it has these.
 
 Only their owner can read the keys. Files are replaced only with --renew, and
 the CA and keys that sign never are. A renewed certificate keeps its hosts, unless
-others are given. For production, see docs/security.md.`,
+others are given. For production, see "paxon secret" and docs/security.md.`,
 		Example: `  # Three processes on this machine.
   paxon certs --cluster demo 1 2 3
 

@@ -16,5 +16,5 @@ func Running(p cli.Program, more ...*cobra.Command) shell.Group {
 // Operating is the commands of an operator.
 func Operating(p cli.Program) shell.Group {
 	return shell.Grouped("Operate a cluster:", newStatusCommand(), newLogLevelCommand(), newMembersCommand(),
-		newCheckCommand(p), newCertsCommand(), newBackupCommand(), newRestoreCommand(p))
+		newCheckCommand(p), newSecretCommand(), newCertsCommand(), newBackupCommand(), newRestoreCommand(p))
 }

@@ -1,0 +1,77 @@
+package secure_test
+
+import (
+	"crypto/x509"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node/secure"
+	"paxon/node/secure/securetest"
+	"paxon/process"
+)
+
+func newSecret(t *testing.T) []byte {
+	t.Helper()
+	content, err := secure.NewSecret()
+	require.NoError(t, err)
+	return content
+}
+
+func secretFile(t *testing.T, content []byte) secure.Files {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "cluster.pem")
+	write(t, path, content)
+	return secure.Files{Secret: path}
+}
+
+// The secret is replaced in the three steps of docs/security.md. After each change a new connection is made.
+func TestSC1ASecretIsRotatedUnderRunningProcesses(t *testing.T) {
+	old, next := newSecret(t), newSecret(t)
+	files := []secure.Files{secretFile(t, old), secretFile(t, old)}
+	hosts := []*host{start(t, 1, over(files[0], 1), nil), start(t, 2, over(files[1], 2), nil)}
+	connect(t, hosts[0], hosts[1])
+	for _, content := range [][]byte{slices.Concat(old, next), slices.Concat(next, old), next} {
+		for i, h := range hosts {
+			write(t, files[i].Secret, content)
+			stream, err := h.Dial(t.Context(), process.ID(2-i))
+			require.NoError(t, err)
+			require.NoError(t, stream.Close())
+		}
+	}
+	require.EqualValues(t, 1, hosts[0].Stats().Peers[2].Connects)
+
+	// It accepts the others, and signs with the old secret.
+	stale := start(t, 3, over(secretFile(t, slices.Concat(old, next)), 3), nil)
+	stale.Add(1, hosts[0].Addr().String())
+	_, err := stale.Dial(t.Context(), 1)
+	require.Error(t, err)
+	eventually(t, func() bool { return hosts[0].logged("unknown authority") })
+}
+
+func TestTheCertificateOfASecretDoesNotDependOnTheClock(t *testing.T) {
+	chain := secure.WatchOf(over(secretFile(t, newSecret(t)), 1)).Chain()
+	own, err := x509.ParseCertificate(chain[0])
+	require.NoError(t, err)
+	require.Zero(t, own.NotBefore.Unix())
+}
+
+func TestAWrongSecretIsRefused(t *testing.T) {
+	good, issued := newSecret(t), securetest.New(t).Process("red", 1)
+	for says, content := range map[string][]byte{
+		"is not PEM":                []byte("hunter2"),
+		"cut off":                   good[:len(good)-40],
+		`has "CERTIFICATE"`:         read(t, issued.CA),
+		"may not sign certificates": slices.Concat(read(t, issued.Cert), read(t, issued.Key)),
+	} {
+		err := secretFile(t, content).CheckProcess("red", 1)
+		require.ErrorContains(t, err, says)
+		require.ErrorContains(t, err, "paxon secret")
+	}
+	files := secretFile(t, good)
+	require.ErrorContains(t, files.CheckWaryProcess("red", 1), "lets one process pass for another")
+	_, err := files.Client("localhost", nil)
+	require.ErrorContains(t, err, "is only for the links")
+}
