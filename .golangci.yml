@@ -229,6 +229,7 @@ linters:
             - github.com/zeebo/xxh3
             - golang.org/x/sync
             - paxon/internal/budget
+            - paxon/internal/exposure
             - paxon/internal/ports
             - paxon/internal/span
             - paxon/internal/text

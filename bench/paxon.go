@@ -53,6 +53,7 @@ func (s Setup) Node() (node.Config, error) {
 	config := node.Config{
 		Cluster: benchCluster, Process: idOf(s.Member), Composition: &variant, Dir: s.Dir,
 		Peers: map[process.ID]string{}, Disks: asked.Disks, Options: &options, Logger: log,
+		TrustedNetwork: []string{node.TrustLinks}, // The messages are made up, and the rivals have no TLS.
 	}
 	for i, address := range s.Addresses {
 		config.Peers[idOf(i)] = address

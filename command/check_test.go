@@ -13,7 +13,7 @@ func TestCheck(t *testing.T) {
 	dir := t.TempDir()
 	path := filepath.Join(dir, "paxon.yaml")
 	data := filepath.Join(dir, "data")
-	common := "cluster: demo\nprocess: 1\npeers: {1: 10.0.0.1:7101}\ndir: " + data + "\n"
+	common := "cluster: demo\nprocess: 1\npeers: {1: 127.0.0.1:7101}\ndir: " + data + "\n"
 	for _, test := range []struct {
 		command        []string
 		address, other string

@@ -84,7 +84,8 @@ func (c Config) checkEnrolling() error {
 			{"timeout", j.Timeout, j.Timeout >= 0, "more than 0"},
 			{"timeout", j.Timeout, !span.TooShort(j.Timeout), span.Expected},
 			{"token", "one beside tokenFile", j.Token == "" || j.TokenFile == "", "one of the two"},
-		}), j.checkVia())
+		}),
+		firstBroken("joining: tls", []rule{noSecret(j.TLS)}), j.checkVia())
 	if err != nil {
 		return err
 	}

@@ -28,22 +28,46 @@ func (r *running) LinkFiles() *secure.Watch { return r.files }
 
 // checkSecurity checks that TLS has the keys that it needs. It reads no file.
 func (c Config) checkSecurity() error {
+	return cmp.Or(c.checkLinkKeys(), CheckTLSKeys("apiTLS", c.APITLS))
+}
+
+func (c Config) checkLinkKeys() error {
+	if c.TLS.Secret != "" {
+		return c.checkSecret()
+	}
 	if !c.TLS.IsZero() && c.TLS.CA == "" {
 		return &ConfigError{
 			Key: "tls: ca", Came: "missing",
 			Expected: "the file of the CA that has signed the certificates of the processes",
 		}
 	}
-	return cmp.Or(CheckTLSKeys("tls", c.TLS), CheckTLSKeys("apiTLS", c.APITLS))
+	return CheckTLSKeys("tls", c.TLS)
+}
+
+func (c Config) checkSecret() error {
+	alone := c.TLS == secure.Files{Secret: c.TLS.Secret}
+	return firstBroken("tls", []rule{
+		{"secret", "one beside cert, key or ca", alone, "either the secret or those three"},
+		{
+			"secret", "one with a Byzantine variant", !c.Byzantine(),
+			"cert, key and ca, because a secret lets one process pass for another",
+		},
+	})
+}
+
+// noSecret is the rule for the files of each section but that of the links.
+func noSecret(f secure.Files) rule {
+	return rule{"secret", f.Secret, f.Secret == "", "cert, key or ca: a secret is only for the links"}
 }
 
 // CheckTLSKeys returns a *ConfigError if the section of a configuration with that key names some files, but
-// no certificate or no private key. It reads no file.
+// no certificate or no private key, or names a secret, which is only for the links. It reads no file.
 func CheckTLSKeys(key string, f secure.Files) error {
 	if f.IsZero() {
 		return nil
 	}
 	return firstBroken(key, []rule{
+		noSecret(f),
 		{"cert", "missing", f.Cert != "", "the file of the certificate"},
 		{"key", "missing", f.Key != "", "the file of the private key"},
 	})
@@ -53,7 +77,7 @@ func CheckTLSKeys(key string, f secure.Files) error {
 // one now. The certificate of the links must name this cluster and process.
 func (c Config) CheckFiles() error {
 	checkCertificate := c.checkCertificate
-	if c.Enrolls() {
+	if c.Enrolls() && c.TLS.Secret == "" {
 		checkCertificate = c.TLS.Check // Enroll checks the names in it.
 	}
 	var links, api error

@@ -25,23 +25,39 @@ func (c Config) rehearse(t Ticket, log logrus.FieldLogger) (chain [][]byte, err 
 	}
 	files := secure.WatchOf(c.network(log))
 	if err := files.Accepts(t.Chain); err != nil {
-		return nil, &ConfigError{
-			Key: "tls: ca", Came: fmt.Sprintf("%q rejects the member, which has %v", c.TLS.CA, err), Err: err,
-			Expected: "the CA of the cluster: " + sameCA,
-		}
+		return nil, c.foreignMember(err)
 	}
 	return files.Chain(), nil
 }
 
+// foreignMember is the error of a newcomer whose files reject the certificate of a member.
+func (c Config) foreignMember(err error) error {
+	key, path, expected := "tls: ca", c.TLS.CA, "the CA of the cluster: "+sameCA
+	if c.TLS.Secret != "" {
+		key, path, expected = "tls: secret", c.TLS.Secret, "a copy of the file that the members have"
+	}
+	return &ConfigError{
+		Key: key, Came: fmt.Sprintf("%q rejects the member, which has %v", path, err),
+		Expected: expected, Err: err,
+	}
+}
+
 // CheckJoinPort returns a *link.ListenError if a process that enrolls cannot listen for its links now, or the
-// error of Check. Open calls it. A program that calls Enroll itself should call it first, because a join uses
-// up a number. It does not try a Network of the program, which may have only one listener.
+// error of Check or CheckExposure. Open calls it. A program that calls Enroll itself should call it first,
+// because a join uses up a number. It does not try a Network of the program, which may have only one
+// listener.
 func (c Config) CheckJoinPort() error {
-	if !c.Enrolls() || c.Listener != nil || c.Network != nil {
+	if !c.Enrolls() {
 		return nil
 	}
 	if err := c.Check(); err != nil {
 		return err
+	}
+	if err := c.CheckExposure(); err != nil {
+		return err
+	}
+	if c.Listener != nil || c.Network != nil {
+		return nil
 	}
 	address := cmp.Or(c.Listen, c.JoinAs)
 	port, err := link.Sockets{}.Listen(address)

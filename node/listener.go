@@ -24,12 +24,17 @@ type port struct {
 	listener net.Listener
 }
 
-// listen begins to accept connections, before the directory changes. The error is a *link.ListenError.
+// listen begins to accept connections, before the directory changes. The error is a *link.ListenError, or
+// that of CheckExposure.
 func (r *running) listen(c Config) (err error) {
 	r.port.network = c.network(r.log)
 	r.files = secure.WatchOf(r.port.network)
 	if r.port.listener, err = r.port.network.Listen(c.Listen); err != nil {
 		return &link.ListenError{Address: c.Listen, Err: err}
+	}
+	if err := c.checkExposureAt(r.port.listener.Addr()); err != nil {
+		closeUnless(false, r.port.listener)
+		return err
 	}
 	if at, tcp := r.port.listener.Addr().(*net.TCPAddr); tcp && at.IP.IsLoopback() {
 		if warning := ports.LoopbackWarning(c.Listen, c.Peers); warning != "" {

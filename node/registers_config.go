@@ -44,10 +44,11 @@ type RegistersConfig struct {
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string
-	// TLS, LogFormat and Preset are those of Config.
-	TLS       secure.Files
-	LogFormat string
-	Preset    string
+	// TLS, TrustedNetwork, LogFormat and Preset are those of Config.
+	TLS            secure.Files
+	TrustedNetwork []string
+	LogFormat      string
+	Preset         string
 	// Timeouts override the preset. Registers have no leader, so only Retransmit, RetransmitMax and Ack may
 	// be set.
 	Timeouts Timeouts
@@ -87,6 +88,7 @@ func (c RegistersConfig) config() Config {
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Codec: c.Codec, Log: c.Log,
 		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
 		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses, Join: c.Join,
+		TrustedNetwork: c.TrustedNetwork,
 	}
 }
 

@@ -164,6 +164,7 @@ func prepareNFSCluster(t *testing.T, disks int, variant, options string, setting
 		config := fmt.Sprintf(`cluster: nfs
 process: %d
 api: 10.9.%[1]d.2:7201
+trustedNetwork: [links, clients]
 peers: {1: "10.9.1.2:7101", 2: "10.9.2.2:7101", 3: "10.9.3.2:7101"}
 variant: %s
 dir: %q

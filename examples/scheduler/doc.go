@@ -14,8 +14,8 @@
 //	# A second later the ledger prints: fence 1: a ran tea due 2026-…
 //	curl 127.0.0.1:7443/tasks
 //
-// Each process has one port: for its peers, its clients and its operator. It demands no credentials, so keep
-// it on loopback, or see docs/security.md. The data are in out/scheduler.
+// Each process has one port: for its peers, its clients and its operator. Beyond loopback, that port needs
+// -secret and -token-file, or -trusted-network: see docs/security.md. The data are in out/scheduler.
 //
 //	go run ./cmd/paxon members list --to http://127.0.0.1:7442
 //

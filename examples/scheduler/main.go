@@ -19,6 +19,7 @@ import (
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/process"
 )
 
@@ -26,6 +27,8 @@ import (
 type options struct {
 	name, listen, join, ledger, dir string
 	cluster, backup                 string
+	secret, tokenFile               string
+	trusted                         bool
 	version                         uint
 }
 
@@ -38,6 +41,9 @@ func main() {
 	flag.StringVar(&o.dir, "dir", "", "the `directory` of this process (default out/scheduler/NAME)")
 	flag.UintVar(&o.version, "version", 2, "the `version` of the machine, 1 or 2")
 	flag.StringVar(&o.cluster, "cluster", "scheduler", "the `name` of the cluster that this process founds")
+	flag.StringVar(&o.secret, "secret", "", "the `file` of \"paxon secret\", for TLS between the processes")
+	flag.StringVar(&o.tokenFile, "token-file", "", "the `file` of the tokens that clients and joins need")
+	flag.BoolVar(&o.trusted, "trusted-network", false, "listen beyond loopback without credentials")
 	restore.Flag(flag.CommandLine, &o.backup)
 	flag.Parse()
 
@@ -48,9 +54,18 @@ func main() {
 		fmt.Fprintln(os.Stderr, "scheduler: -restore with -join or an argument: expected it only at the "+
 			"founder: the others join with empty directories")
 		os.Exit(2)
+	case len(args) == 0 && o.backup == "" && exposed(o.node(), o.listen):
+		fmt.Fprintf(os.Stderr, "scheduler: other machines can reach %s: expected -secret and -token-file, "+
+			"or -trusted-network if a firewall keeps strangers out\n", o.listen)
+		os.Exit(2)
 	case len(args) == 0:
 		err = o.run()
 	case len(args) == 2 && args[0] == "ledger":
+		if !o.trusted && exposed(node.Config{}, args[1]) {
+			fmt.Fprintf(os.Stderr, "scheduler: other machines can reach the ledger at %s: expected an "+
+				"address of 127.0.0.1, or -trusted-network if a firewall keeps strangers out\n", args[1])
+			os.Exit(2)
+		}
 		l := ledger{keep: func(l line) { fmt.Printf("fence %d: %s ran %s\n", l.Fence, l.By, l.Run) }}
 		server := http.Server{Addr: args[1], Handler: serveLines(l.write), ReadTimeout: patience}
 		err = server.ListenAndServe()
@@ -63,6 +78,12 @@ func main() {
 		fmt.Fprintln(os.Stderr, "scheduler:", err)
 		os.Exit(1)
 	}
+}
+
+// exposed reports whether a port that links and clients share lacks a credential for either.
+func exposed(c node.Config, address string) bool {
+	c.Listen, c.API = address, address
+	return c.CheckExposure() != nil
 }
 
 // run runs a process of the cluster until SIGINT or SIGTERM, or only restores its directory.
@@ -114,11 +135,15 @@ func (o options) node() node.Config {
 	c := node.Config{
 		Name: o.name, Slog: slog.With("self", o.name),
 		Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)),
+		TLS: secure.Files{Secret: o.secret}, APITokenFile: o.tokenFile,
+	}
+	if o.trusted {
+		c.TrustedNetwork = []string{node.TrustLinks, node.TrustClients}
 	}
 	if o.join == "" {
 		c.Cluster, c.Process, c.Peers = o.cluster, 1, map[process.ID]string{1: o.listen}
 	} else {
-		c.Joining.Via = []string{"http://" + o.join}
+		c.Joining = node.Joining{Via: []string{"http://" + o.join}, TokenFile: o.tokenFile}
 	}
 	return c
 }

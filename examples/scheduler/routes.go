@@ -29,7 +29,7 @@ func routes(r *machine.Replica[scheduler]) http.Handler {
 	handle("DELETE /tasks/{name}", s.remove)
 	handle("GET /tasks", s.list)
 	mux.Handle("/", api.NewReplica(r))
-	return mux
+	return api.Guard(r.Node(), mux)
 }
 
 func (s server) put(w http.ResponseWriter, q *http.Request) {

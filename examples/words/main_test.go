@@ -3,6 +3,7 @@ package main
 import (
 	"flag"
 	"io/fs"
+	"net/http"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -47,6 +48,17 @@ func (m words) truncate(t *testing.T, at ...*trio.Process) {
 }
 
 func status(p *trio.Process) machine.Status { return trio.Must[machine.Status](p, "GET /status", "") }
+
+func TestAWebPageCannotReachTheWords(t *testing.T) {
+	url := "http://" + trio.Start(t)[0].Config.API + "/words"
+	q, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, http.NoBody)
+	require.NoError(t, err)
+	q.Host = "site.example.org"
+	response, err := http.DefaultClient.Do(q)
+	require.NoError(t, err)
+	require.NoError(t, response.Body.Close())
+	require.Equal(t, http.StatusForbidden, response.StatusCode)
+}
 
 // TestAway keeps a replica away until the others have dropped the history that it lacks.
 func TestAway(t *testing.T) { keepAway(t, trio.Start(t)) }

@@ -39,6 +39,8 @@ type Config struct {
 	Engine           string
 	SplitCommands    bool
 	RequirepassFile  string
+	// TrustedNetwork stands for both words of that key.
+	TrustedNetwork bool
 }
 
 // Write replaces the file of the process in the directory of a cluster, which also gets its storage.
@@ -84,6 +86,9 @@ func (c Config) Write(dir string) error {
 	}
 	if c.Join {
 		y.word("join", "true")
+	}
+	if c.TrustedNetwork {
+		y.word("trustedNetwork", "[links, clients]")
 	}
 	y.word("engine", c.Engine)
 	if c.SplitCommands {

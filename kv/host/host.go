@@ -58,6 +58,9 @@ func Open(config Config) (_ *Process, err error) {
 	if err := config.Check(); err != nil {
 		return nil, err
 	}
+	if err := config.CheckExposure(); err != nil {
+		return nil, err
+	}
 	if config.Logger == nil {
 		log, err := node.NewLogger(config.Log, config.LogFormat)
 		if err != nil {
@@ -113,7 +116,8 @@ const maxConnections = 10_000
 func (p *Process) serverOf(c Config) (s redis.Config, err error) {
 	s = redis.Config{
 		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout, SplitCommands: c.SplitCommands,
-		Limits: redis.Limits{Connections: min(c.Complete().RedisConnections, ports.Connections())},
+		Limits:         redis.Limits{Connections: min(c.Complete().RedisConnections, ports.Connections())},
+		TrustedNetwork: c.trustsClients(),
 	}
 	if !c.RedisTLS.IsZero() {
 		if s.TLS, p.redisTLS, err = c.RedisTLS.WatchedServer(p.log); err != nil {

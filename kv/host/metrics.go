@@ -28,7 +28,7 @@ func (p *Process) serveMetrics(c Config, expiry *kv.Expiry) error {
 	p.monitor = api.ServeMonitor(m, listener, api.Access{
 		PublicReads: true, Tokens: c.passwords(),
 		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
-		HideReasons: c.onlyCertificates(),
+		HideReasons: c.onlyCertificates(), TrustedNetwork: c.trustsClients(), Hosts: c.APIHosts,
 	})
 	p.log.WithField("metrics", p.monitor.Addr().String()).Info("serving")
 	return nil

@@ -59,6 +59,10 @@ func Listen(config Config) (*Server, error) {
 	if s.listener, err = network.Listen(context.Background(), "tcp", config.Address); err != nil {
 		return nil, fmt.Errorf("redis: cannot listen at %s: %w: %s", config.Address, err, ports.Advice(err))
 	}
+	if err := config.checkExposure(s.listener.Addr()); err != nil {
+		_ = s.listener.Close() // It has accepted nothing.
+		return nil, err
+	}
 	s.running.Go(s.accept)
 	return s, nil
 }

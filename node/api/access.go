@@ -4,7 +4,9 @@ import (
 	"crypto/tls"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -13,7 +15,8 @@ import (
 	"paxon/node/secure"
 )
 
-// Access says who may use a server. The zero value allows every client, without TLS.
+// Access says who may use a server. The zero value allows every program that reaches it on loopback,
+// without TLS.
 type Access struct {
 	// TLS has the certificate of the server. With a CA, clients need a certificate that it has signed.
 	TLS secure.Files
@@ -29,10 +32,22 @@ type Access struct {
 	// HideReasons shows the texts of warnings, and why the process has stopped, to no client. It is for a
 	// server without credentials whose process has some on another port.
 	HideReasons bool
+	// TrustedNetwork lets a server without credentials serve at addresses beyond loopback too.
+	TrustedNetwork bool
+	// Hosts are the public DNS names under which a server without credentials answers. With TrustedNetwork
+	// and no Hosts, it answers under all.
+	Hosts []string
 }
 
 func accessOf(c node.Config) Access {
-	return Access{TLS: c.APITLS, Tokens: c.APITokens, TokenFile: c.APITokenFile}
+	a := Access{
+		TLS: c.APITLS, Tokens: c.APITokens, TokenFile: c.APITokenFile,
+		TrustedNetwork: slices.Contains(c.TrustedNetwork, node.TrustClients),
+	}
+	if !a.TrustedNetwork || len(c.APIHosts) > 0 {
+		a.Hosts = append([]string{c.API, c.Peers[c.Process]}, c.APIHosts...)
+	}
+	return a
 }
 
 // guard admits requests by an Access.
@@ -44,10 +59,21 @@ type guard struct {
 	publicReads bool
 	hideReasons bool
 	broken      bool // The files could not be read at the start, so no request is admitted.
+
+	trusted bool
+	hosts   []string
+	// unready makes /readyz fail at an address where the server refuses all clients. A rolling upgrade then
+	// stops at the first process.
+	unready bool
+	log     logrus.FieldLogger
+	warned  atomic.Int64 // The minute since 1970 in which warnExposed has last logged.
 }
 
 func newGuard(a Access, log logrus.FieldLogger) *guard {
-	g := &guard{publicReads: a.PublicReads, hideReasons: a.HideReasons}
+	g := &guard{
+		publicReads: a.PublicReads, hideReasons: a.HideReasons,
+		trusted: a.TrustedNetwork, hosts: slices.Clone(a.Hosts), log: log,
+	}
 	var tokensErr, tlsErr error
 	g.tokens, tokensErr = secure.NewSecrets(a.Tokens, a.TokenFile, log)
 	if !a.TLS.IsZero() {
@@ -75,6 +101,9 @@ func (g *guard) before(next http.Handler) http.Handler {
 		public, err := g.public(r), g.transport(r)
 		if err == nil && !public {
 			err = g.credentials(w.Header(), r)
+			if err != nil && g.open() {
+				g.warnExposed(r, err)
+			}
 		}
 		if public || err != nil {
 			// A stranger must not hold a connection by a body that never comes.
@@ -95,6 +124,9 @@ const strangerTime = 15 * time.Second
 // public says whether a request needs no credentials.
 func (g *guard) public(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
+	if reads && r.URL.Path == readyPath && g.unready {
+		return g.port().CheckAt(arrivedAt(r)) == nil
+	}
 	return reads && (g.publicReads || r.URL.Path == healthPath || r.URL.Path == readyPath)
 }
 
@@ -113,6 +145,9 @@ func (g *guard) transport(r *http.Request) error {
 
 // credentials returns why a client is not admitted, or nil. It adds the challenge for a token to answer.
 func (g *guard) credentials(answer http.Header, r *http.Request) error {
+	if g.open() {
+		return g.exposed(r)
+	}
 	if err := g.certificate(r); err != nil {
 		return err
 	}

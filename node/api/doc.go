@@ -2,7 +2,8 @@
 // docs/api.md is the manual of its requests, answers and errors.
 //
 //	Implements   an http.Handler, by New, and a server for it, by Listen and Serve; for a replica the last
-//	             two lines of requests, by NewReplica; for a store the last line, by NewMonitor
+//	             two lines of requests, by NewReplica; for a store the last line, by NewMonitor; its
+//	             checks of clients for the routes of a program, by Guard
 //	Uses         node.Node, metrics.Monitor, node/secure; the types of package client, for JSON
 //	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries
 //	             GET /v1/backup; GET and POST /v1/members; POST /v1/join; only for a replica POST /v1/rewind
@@ -26,5 +27,6 @@
 //	                  has promised to wait for the header
 //
 // Assumptions: a client with valid credentials may use every route. Without any configured, so may each
-// program that reaches the address. A browser does not broadcast for pages of other origins.
+// program that reaches an address on loopback or in a trusted network. A browser does not broadcast for pages
+// of other origins.
 package api

@@ -19,6 +19,8 @@ func (g *guard) withheld(r *http.Request) string {
 		return "see its log"
 	case g.credentials(http.Header{}, r) == nil:
 		return ""
+	case g.open():
+		return "see its log"
 	case g.verify == nil:
 		return "send a valid token to see more, or see its log"
 	case g.tokens.Required():

@@ -41,6 +41,7 @@ type Local struct {
 	disks      []string // The shared disks, none if the variant has none.
 	memory     string   // The directory of the segments in their place, or empty.
 	enter      func(process.ID) []string
+	placed     bool     // The processes are beyond loopback, in a network of their own.
 	flags      []string // Further ones of "paxon node".
 	moved      bool     // The addresses that edits have given are out of date.
 
@@ -203,10 +204,10 @@ func (l *Local) Route(address func(from, to process.ID, listens string) (string,
 }
 
 // Place makes each process run outside of the loopback interface, such as in a network namespace. host
-// returns the address of a process, and enter the prefix of a command that runs there. Call Place before
-// the first Start.
+// returns the address of a process, and enter the prefix of a command that runs there. The processes have no
+// credentials, so no stranger may reach that network. Call Place before the first Start.
 func (l *Local) Place(host func(process.ID) string, enter func(process.ID) []string) error {
-	l.enter = enter
+	l.enter, l.placed = enter, true
 	for i := range l.links {
 		for _, address := range []*string{&l.links[i], &l.api[i]} {
 			_, port, err := net.SplitHostPort(*address)
@@ -235,6 +236,7 @@ func (l *Local) configure(id int, peers []string) error {
 	c := launch.Config{
 		Cluster: l.name, Process: id, Variant: l.config.Variant, API: l.api[id-1], Disks: l.disks,
 		Memory: l.memory, Peers: map[int]string{}, Addresses: map[int]string{}, Join: id > l.config.Processes,
+		TrustedNetwork: l.placed,
 	}
 	if len(l.linked) > 0 {
 		c.Disks = l.linked[id]

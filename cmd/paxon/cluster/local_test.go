@@ -64,6 +64,7 @@ func TestRoute(t *testing.T) {
 		assert.Equal(t, strings.Replace(listens[id-1], "127.0.0.1", fmt.Sprintf("10.0.0.%d", id), 1), address)
 	}
 	assert.True(t, strings.HasPrefix(c.API, "10.0.0.3:"), c.API)
+	assert.NoError(t, c.CheckExposure())
 	_, err = l.Start(t.Context(), 3)
 	assert.ErrorContains(t, err, `"enter"`)
 }

@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	three   = "cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1}\n"
-	ofNode  = three + "api: a:2\n"
-	ofStore = three + "redis: a:2\n"
+	three   = "cluster: c\ndir: d\npeers: {1: 127.0.0.1:1, 2: 127.0.0.2:1, 3: 127.0.0.3:1}\n"
+	ofNode  = three + "api: 127.0.0.1:2\n"
+	ofStore = three + "redis: 127.0.0.1:2\n"
 )
 
 // check runs a check of texts, as the files 1.yaml and so on of the working directory.
@@ -47,7 +47,7 @@ func TestCheckTellsTheKind(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, out, `process 1 of the cluster "c", for "paxon node"`)
 
-	out, err = check(t, Check{Environment: []string{"PAXON_REDIS=a:2", "PAXON_REQUIREPASS=hunter2"}},
+	out, err = check(t, Check{Environment: []string{"PAXON_REDIS=127.0.0.1:2", "PAXON_REQUIREPASS=hunter2"}},
 		three+"process: 2")
 	require.NoError(t, err)
 	assert.Contains(t, out, `for "paxon kv node"`)
@@ -92,13 +92,13 @@ func TestCheckLooksAtTheMachine(t *testing.T) {
 func TestCheckAcceptsANewProcessOnTheMachineOfAFounder(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, common := range []string{ofNode, ofStore, ofStore + "engine: ordered\n"} {
-		newcomer := common + "process: 4\njoinAs: c:1"
+		newcomer := common + "process: 4\njoinAs: 127.0.0.3:1"
 		out, err := check(t, Check{KeysOnly: true}, common+"process: 1", newcomer)
 		require.NoError(t, err)
 		assert.NotContains(t, out, "Note:")
 		out, err = check(t, Check{KeysOnly: true}, common+"process: 3", newcomer)
 		require.NoError(t, err)
-		assert.Contains(t, out, "Note: 2.yaml has the address c:1, as 1.yaml has.")
+		assert.Contains(t, out, "Note: 2.yaml has the address 127.0.0.3:1, as 1.yaml has.")
 	}
 }
 
@@ -106,10 +106,10 @@ func TestCheckComparesFiles(t *testing.T) {
 	t.Chdir(t.TempDir())
 	k := Check{KeysOnly: true, Environment: []string{"PAXON_PROCESS=1"}}
 	second := ofNode + "process: 2\n"
-	proxied := strings.Replace(second, "c:1", "proxy:1", 1) + "variant: spring+fall"
-	out, err := check(t, k, ofNode+"process: 1", proxied, ofNode+"process: 4\njoinAs: d:1")
+	proxied := strings.Replace(second, "127.0.0.3:1", "proxy:1", 1) + "variant: spring+fall"
+	out, err := check(t, k, ofNode+"process: 1", proxied, ofNode+"process: 4\njoinAs: 127.0.0.4:1")
 	require.NoError(t, err)
-	assert.Contains(t, out, "Note: 2.yaml has process 3 at proxy:1, and 1.yaml at c:1.\n")
+	assert.Contains(t, out, "Note: 2.yaml has process 3 at proxy:1, and 1.yaml at 127.0.0.3:1.\n")
 	assert.Contains(t, out, "The 3 files agree")
 
 	for text, says := range map[string]string{
@@ -137,7 +137,7 @@ func TestCheckComparesTheKeysOfAByzantineVariant(t *testing.T) {
 		require.NoError(t, dir.Make("c", []process.ID{1, 2, 3, 4}, 0))
 		tls, keys := dir.TLS(p), dir.Keys(p)
 		return fmt.Sprintf("cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1, 4: d:1}\n"+
-			"api: a:2\nprocess: %d\nvariant: byzantine\n"+
+			"api: 127.0.0.1:2\nprocess: %d\nvariant: byzantine\n"+
 			"tls: {cert: %s, key: %s, ca: %s}\nkeys: {private: %s, public: %s}\n",
 			p, tls.Cert, tls.Key, tls.CA, keys.Private, keys.Public)
 	}
@@ -169,7 +169,8 @@ func TestCheckWarnsOfANameThatIsLoopback(t *testing.T) {
 	}
 	for keys, warns := range cases {
 		for _, kind := range []string{"api", "redis"} {
-			out, err := check(t, Check{}, kind+": localhost:9\ncluster: c\ndir: d\nprocess: 1\n"+keys)
+			const common = ": localhost:9\ncluster: c\ndir: d\nprocess: 1\ntrustedNetwork: [links]\n"
+			out, err := check(t, Check{}, kind+common+keys)
 			require.NoError(t, err)
 			assert.Equal(t, warns, strings.Contains(out, "is the loopback address"), out)
 		}

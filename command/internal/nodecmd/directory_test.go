@@ -29,7 +29,8 @@ func startMachine(t *testing.T, text string) (variant string) {
 	return r.Node().Config().Variant
 }
 
-const soleFounder = "cluster: c\nprocess: 1\ndir: d\npeers: {1: 127.0.0.1:7101}\napi: a:2\nlog: error\n"
+const soleFounder = "cluster: c\nprocess: 1\ndir: d\npeers: {1: 127.0.0.1:7101}\n" +
+	"api: 127.0.0.1:2\nlog: error\n"
 
 func TestCheckAcceptsTheDirectoryOfAStateMachine(t *testing.T) {
 	t.Chdir(t.TempDir())
@@ -61,7 +62,7 @@ func TestCheckAcceptsAStateMachineThatHasJoinedByARequest(t *testing.T) {
 		}, nil
 	})
 	require.NoError(t, err)
-	const own = "dir: new\njoinAs: 127.0.0.1:7102\napi: a:2\nlog: error\n"
+	const own = "dir: new\njoinAs: 127.0.0.1:7102\napi: 127.0.0.1:2\nlog: error\n"
 	startMachine(t, own+"cluster: c\nprocess: 2\npeers: {1: "+member+"}") // A first start would ask again.
 	newcomer := own + "joining: {via: ['http://" + member + "']}\n"
 	startMachine(t, newcomer)

@@ -41,6 +41,8 @@ type configured struct {
 
 	// checkFiles reads the files that the configuration names, and checkMachine looks at the rest.
 	checkFiles, checkMachine func() error
+	// checkExposure refuses a port that is open to other machines.
+	checkExposure func() error
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
 	// run runs the process until ctx ends or the process stops.
@@ -84,7 +86,7 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 	if err != nil {
 		return refuse(&cli.UsageError{Err: err}, c, from, stderr)
 	}
-	if err := c.checkFiles(); err != nil {
+	if err := curable.Gravest(c.checkFiles(), c.checkExposure()); err != nil {
 		return refuse(c.blame(err), c, from, stderr)
 	}
 	log, err := newLog(c.common, stderr)

@@ -23,6 +23,7 @@ process 1 of three:
     1: 10.0.0.1:7101
     2: 10.0.0.2:7101
     3: 10.0.0.3:7101
+  tls: {secret: cluster.pem}   # the same file at all processes: see "paxon secret"
 
 These keys are optional:
 
@@ -33,13 +34,16 @@ These keys are optional:
   splitCommands: true       # not with ordered: allows commands that are not atomic, such as MSET
   requirepassFile: pass     # clients must give one of its lines; or requirepass: TEXT
   redisTLS: {cert: p1.crt, key: p1.key}   # TLS for clients; with ca, they need certificates
-  tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # mutual TLS between the processes
+  tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # your own CA in place of the secret
+  trustedNetwork: [links, clients]   # ports that a firewall guards in place of a credential
   metrics: 127.0.0.1:9101   # serves /metrics, /healthz and /readyz over HTTP
   preset: lan               # or wan, with longer time-outs
   log: info                 # least severe level that is logged
   logFormat: text           # or json
 
-Without a password, a client that reaches the port may read and write all keys.
+A port beyond loopback needs a credential: tls for the links, and a password or a
+client CA for the others. Otherwise the key trustedNetwork must name it.
+
 Each key has an environment variable that overrides the file, such as
 PAXON_REQUIREPASS or PAXON_TLS_CA.
 

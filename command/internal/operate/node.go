@@ -15,12 +15,7 @@ import (
 	"paxon/node"
 )
 
-func newNodeCommand(p cli.Program) *cobra.Command {
-	n := nodecmd.Node{Program: p}
-	c := &cobra.Command{
-		Use:   "node --config FILE",
-		Short: "Run one process of a broadcast cluster, with an HTTP API",
-		Long: `Run one process of a broadcast cluster until SIGTERM or SIGINT. The process then
+const nodeHelp = `Run one process of a broadcast cluster until SIGTERM or SIGINT. The process then
 finishes its requests and stops. Each process has a configuration file, for
 instance process 1 of three:
 
@@ -32,6 +27,10 @@ instance process 1 of three:
     2: 10.0.0.2:7101
     3: 10.0.0.3:7101
   api: 127.0.0.1:7201      # HTTP: a client that reaches it may broadcast and read
+  tls: {secret: cluster.pem}   # the same file at all processes: see "paxon secret"
+
+A port beyond loopback needs a credential: tls for the links, and a token or a
+client CA for the API. Otherwise the key trustedNetwork must name it.
 
 These keys are optional:
 
@@ -43,10 +42,12 @@ These keys are optional:
   retainBytes: 10GB        # size of the history that is kept, by default all
   absentBytes: 50GB        # how much more is kept for a process that is down, by default no limit
   join: true               # for a process that "paxon members add" adds later
-  tls: {cert: p1.pem, key: p1.key, ca: ca.pem}   # mutual TLS between the processes
+  tls: {cert: p1.pem, key: p1.key, ca: ca.pem}   # your own CA in place of the secret
   keys: {private: p1.sign.key, public: public.keys}   # Byzantine variants only
   apiTLS: {cert: p1.pem, key: p1.key}            # HTTPS
   apiTokenFile: tokens     # bearer tokens of the API, one on each line
+  trustedNetwork: [links, clients]   # ports that a firewall guards in place of a credential
+  apiHosts: [paxon.example.com]      # public names of an API without credentials, such as a proxy's
   preset: lan              # or wan; timeouts and limits override single values
   log: info                # least severe level that is logged; SIGHUP reads it again
   logFormat: text          # or json
@@ -57,9 +58,10 @@ the key joining, and its directory remembers the answer:
 
   dir: ./data/4
   joinAs: 10.0.0.4:7101    # where the other processes reach it
-  api: 10.0.0.4:7201
+  api: 127.0.0.1:7201
+  tls: {secret: cluster.pem}
   name: db4                # optional; an empty directory under an old name replaces that process
-  joining: {role: member, tokenFile: tokens}   # optional; or the role learner, or spare
+  joining: {role: member, tokenFile: tokens}   # a token of the member's API; or the role learner, or spare
 
 Each key has an environment variable that overrides the file, such as PAXON_DIR,
 PAXON_TLS_CA or PAXON_PEERS=1=10.0.0.1:7101,2=10.0.0.2:7101. With these, no file
@@ -67,7 +69,14 @@ is needed.
 
 docs/configuration.md explains each key. A mistake in the configuration ends the
 command with exit status 2, and a failure with 1. A process that was removed from
-its cluster ends with 0.`,
+its cluster ends with 0.`
+
+func newNodeCommand(p cli.Program) *cobra.Command {
+	n := nodecmd.Node{Program: p}
+	c := &cobra.Command{
+		Use:   "node --config FILE",
+		Short: "Run one process of a broadcast cluster, with an HTTP API",
+		Long:  nodeHelp,
 		Example: `  # Check the configuration, then start the process.
   paxon check --config node.yaml
   paxon node --config node.yaml

@@ -30,7 +30,8 @@ existing file is never replaced. docs/security.md tells how to rotate the secret
 				return err
 			}
 			cli.Say(c.OutOrStdout(), "Copy %s to each machine, for the user of the process alone.\n"+
-				"Then name it in each configuration, as by:\n\n  tls: {secret: /etc/paxon/cluster.pem}\n", args[0])
+				"Then name it in each configuration, as by:\n\n"+
+				"  tls: {secret: /etc/paxon/cluster.pem}\n", args[0])
 			return nil
 		},
 	}

@@ -97,6 +97,9 @@ func parse(
 	if backup != "" {
 		return func(ctx context.Context) error { return restoreProcess(ctx, backup, config, stdout) }, err
 	}
+	if err == nil {
+		err = config.CheckExposure()
+	}
 	return func(ctx context.Context) error { return Serve(ctx, config, stdout) }, err
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"paxon/internal/exposure"
 	"paxon/node"
 	"paxon/node/secure"
 )
@@ -53,11 +54,31 @@ func (c Config) Check() error {
 	if _, _, err := net.SplitHostPort(c.Listen); err != nil {
 		return &node.ConfigError{Key: "listen", Came: fmt.Sprintf("%q", c.Listen), Expected: "host:port"}
 	}
-	err := c.Node.Check()
+	return cmp.Or(belowNode(c.Node.Check()), c.checkOwn())
+}
+
+// CheckExposure returns a *node.ConfigError if other machines could use a port without a credential, and the
+// trustedNetwork of Node does not allow that. Open and Server.Serve apply the same rule.
+func (c Config) CheckExposure() error {
+	if err := c.clientsPort().Check(c.Listen); err != nil {
+		return node.AtKey("listen", err)
+	}
+	return belowNode(c.Node.CheckExposure())
+}
+
+func (c Config) clientsPort() exposure.Port {
+	return exposure.Port{
+		Kind: exposure.Clients, Protected: c.TLS.CA != "", Trusted: c.Node.TrustedNetwork,
+		Remedy: "a ca under tls, or an address of 127.0.0.1",
+	}
+}
+
+// belowNode puts the key of a *node.ConfigError below the key node.
+func belowNode(err error) error {
 	if wrong, ok := errors.AsType[*node.ConfigError](err); ok {
 		wrong.Key = "node: " + wrong.Key
 	}
-	return cmp.Or(err, c.checkOwn())
+	return err
 }
 
 // checkOwn checks what Open needs, and package machine does not check.

@@ -121,6 +121,9 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 // With the seasons roles and cheap, a process may have no replica. It only votes, and closes the listener at
 // once, so that clients turn to another process.
 func (s *Server) Serve(l net.Listener) error {
+	if err := s.config.clientsPort().CheckAt(l.Addr()); err != nil {
+		return errors.Join(node.AtKey("listen", err), l.Close())
+	}
 	if s.replica.CatchUp(s.running) != nil {
 		err := l.Close()
 		<-s.running.Done() // Close returns why the replica has stopped.

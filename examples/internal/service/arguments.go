@@ -33,5 +33,8 @@ func Parse(args []string) (a Arguments, err error) {
 	if err == nil && a.Config.API == "" {
 		err = &node.ConfigError{File: file, Key: "api", Came: "missing", Expected: "host:port"}
 	}
+	if err == nil && a.Backup == "" {
+		err = a.Config.CheckExposure()
+	}
 	return a, err
 }

@@ -67,7 +67,8 @@ func serve[M machine.Machine](
 	if err != nil {
 		return errors.Join(err, listener.Close())
 	}
-	server := &http.Server{Handler: routes(r).handler(api.NewReplica(r)), ReadTimeout: patience}
+	handler := api.Guard(r.Node(), routes(r).handler(api.NewReplica(r)))
+	server := &http.Server{Handler: handler, ReadTimeout: patience}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()
 	select {
