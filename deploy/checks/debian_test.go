@@ -73,3 +73,19 @@ func TestOnlyAPurgeDisablesTheUnits(t *testing.T) {
 	require.Len(t, enabledAfter("remove"), 3)
 	require.Equal(t, []string{wants + "/paxon-mine.service"}, enabledAfter("purge"))
 }
+
+func TestAnUpgradeRestartsOnlyWhatPassesTheCheck(t *testing.T) {
+	root, mocks := t.TempDir(), t.TempDir()
+	require.NoError(t, os.MkdirAll(root+"/run/systemd/system", 0o700))
+	for name, script := range map[string]string{
+		"systemctl":          `case "$*" in show*kv*) echo A=b PAXON_TRUSTED_NETWORK=links; esac`,
+		"runuser":            `shift 3; exec "$@"`,
+		"paxon":              `test "$PAXON_TRUSTED_NETWORK" = links`,
+		"deb-systemd-invoke": `echo "$@" >> invoked`,
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(mocks, name), []byte("#!/bin/sh\n"+script), 0o700))
+	}
+	t.Setenv("PATH", mocks+":"+os.Getenv("PATH"))
+	maintain(t, root, "postinst", "configure", "0.1.0")
+	require.Equal(t, "try-restart paxon-kv.service\n", read(t, root+"/invoked"))
+}

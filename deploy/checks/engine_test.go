@@ -155,14 +155,15 @@ type network struct {
 func newNetwork(t *testing.T, i *image, name func(id int) string) *network {
 	t.Helper()
 	n := &network{namespace: newNamespace(t), image: i}
-	n.ip(t, "link add hub type bridge\naddress add 192.0.2.254/24 dev hub\nlink set hub up")
+	n.ip(t, "link add hub type bridge\naddress add 10.0.0.254/24 dev hub\nlink set hub up")
 	for id := 1; id <= 9; id++ {
 		n.hosts += address(id) + " " + name(id) + "\n"
 	}
 	return n
 }
 
-func address(id int) string { return fmt.Sprintf("192.0.2.%d", id) }
+// address is that of a machine in the manual.
+func address(id int) string { return fmt.Sprintf("10.0.0.%d", id) }
 
 // container is a root directory and an address. Its user can write only to the volume.
 type container struct {
@@ -218,6 +219,25 @@ func (c *container) exec(t *testing.T, in io.Reader, line ...string) (string, er
 		return "", fmt.Errorf("%q in container %d: %w: %s%s", line, c.id, err, &out, &notes)
 	}
 	return out.String(), nil
+}
+
+// put writes a file of the container, and returns its path on this machine.
+func (c *container) put(t *testing.T, path, content string) string {
+	t.Helper()
+	path = filepath.Join(c.root, path)
+	require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
+	require.NoError(t, os.WriteFile(path, []byte(content), 0o600))
+	return path
+}
+
+// newSecret returns what "paxon secret" writes.
+func (c *container) newSecret(t *testing.T) string {
+	t.Helper()
+	const path = "/var/lib/paxon/cluster.pem"
+	_, err := c.exec(t, nil, "paxon", "secret", path)
+	require.NoError(t, err)
+	defer os.Remove(c.root + path)
+	return read(t, c.root+path)
 }
 
 // line is the entry point with the arguments.

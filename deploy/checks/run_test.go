@@ -62,7 +62,13 @@ func (compose) ready(t *testing.T, _ *network, c *container) error {
 	return err
 }
 
-type kubernetes struct{ *manifest }
+// token is the token or password of the clusters that have one.
+const token = "of-the-test"
+
+type kubernetes struct {
+	*manifest
+	secret string // The content of cluster.pem.
+}
 
 func (k kubernetes) host(id int) string {
 	return fmt.Sprintf("%s-%d.%s", k.set.Name, id, k.set.Spec.ServiceName)
@@ -89,6 +95,15 @@ func (k kubernetes) pod(t *testing.T, c *container, pod core.PodSpec, cluster st
 	require.NoError(t, os.Chown(volume, 0, int(*security.FSGroup)))
 	require.NoError(t, os.Chmod(volume, 0o775|os.ModeSetgid))
 
+	secrets := pod.Volumes[len(pod.Volumes)-1]
+	require.Equal(t, []string{k.set.Name, spec.VolumeMounts[1].Name},
+		[]string{secrets.Secret.SecretName, secrets.Name})
+	for name, content := range map[string]string{"cluster.pem": k.secret, "token": token, "password": token} {
+		path := c.put(t, spec.VolumeMounts[1].MountPath+"/"+name, content)
+		require.NoError(t, os.Chown(path, 0, int(*security.FSGroup)))
+		require.NoError(t, os.Chmod(path, os.FileMode(*secrets.Secret.DefaultMode)))
+	}
+
 	require.Equal(t, k.config.Name, spec.EnvFrom[0].ConfigMapRef.Name)
 	c.args, c.environment = spec.Args, maps.Clone(k.config.Data)
 	if cluster != "" {
@@ -111,7 +126,8 @@ func (k kubernetes) ready(t *testing.T, n *network, c *container) error {
 	t.Helper()
 	spec := k.set.Spec.Template.Spec.Containers[0]
 	for _, probe := range []*core.Probe{spec.StartupProbe, spec.LivenessProbe, spec.ReadinessProbe} {
-		if _, err := n.get(t, c.id, ports(spec)[probe.HTTPGet.Port.StrVal], probe.HTTPGet.Path); err != nil {
+		port := ports(spec)[probe.HTTPGet.Port.StrVal]
+		if _, err := n.get(t, c.id, port, probe.HTTPGet.Path, ""); err != nil {
 			return err
 		}
 	}
@@ -127,12 +143,18 @@ func (n *network) dial(ctx context.Context, network, address string) (conn net.C
 	return conn, err
 }
 
-// get returns the body of an answer with status 200.
-func (n *network) get(t *testing.T, id int, port int32, path string) (string, error) {
+// get returns the body of an answer with status 200. The token may be empty.
+func (n *network) get(t *testing.T, id int, port int32, path, token string) (string, error) {
 	t.Helper()
 	transport := &http.Transport{DialContext: n.dial, DisableKeepAlives: true}
 	client := http.Client{Transport: transport, Timeout: patience}
-	response, err := client.Get(fmt.Sprintf("http://%s:%d%s", address(id), port, path))
+	url := fmt.Sprintf("http://%s:%d%s", address(id), port, path)
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, url, http.NoBody)
+	require.NoError(t, err)
+	if token != "" {
+		request.Header.Set("Authorization", "Bearer "+token)
+	}
+	response, err := client.Do(request)
 	if err != nil {
 		return "", err
 	}
@@ -212,20 +234,33 @@ func (c *cluster) write(t *testing.T, id int, text string) {
 		c.paxon(t, id, "send", text)
 		return
 	}
-	set := fmt.Sprintf("SET key %q", text)
-	c.expect(t, "+OK\r\n+OK", func() (string, error) { return c.redis(t, id, set) })
+	set := fmt.Sprintf("AUTH %s\r\nSET key %q", token, text)
+	const setAndQuit = "\r\n+OK\r\n+OK" // Compose has no password, so AUTH may fail.
+	c.expect(t, setAndQuit, func() (string, error) { return c.redis(t, id, set) })
 }
 
 // read waits until a process gives the text to a client outside of its container.
 func (c *cluster) read(t *testing.T, id int, text string) {
 	t.Helper()
 	if c.store {
-		c.expect(t, text, func() (string, error) { return c.redis(t, id, "GET key") })
+		c.expect(t, text, func() (string, error) { return c.redis(t, id, "AUTH "+token+"\r\nGET key") })
 		return
 	}
 	c.expect(t, base64.StdEncoding.EncodeToString([]byte(text)), func() (string, error) {
-		return c.get(t, id, 7201, "/v1/deliveries?follow=false")
+		return c.get(t, id, 7201, "/v1/deliveries?follow=false", token)
 	})
+}
+
+func (c *cluster) refusesOtherPods(t *testing.T) {
+	t.Helper()
+	if !c.store {
+		_, err := c.get(t, 1, 7201, "/v1/deliveries?follow=false", "")
+		require.ErrorContains(t, err, "401")
+		return
+	}
+	answer, err := c.redis(t, 1, "GET key")
+	require.NoError(t, err)
+	require.Contains(t, answer, "NOAUTH")
 }
 
 func (c *cluster) expect(t *testing.T, want string, ask func() (string, error)) {
@@ -243,8 +278,15 @@ func TestClusters(t *testing.T) {
 	i := buildImage(t)
 	notices := read(t, i.unpack(t)+"/usr/share/doc/paxon/NOTICES.txt")
 	require.Contains(t, notices, "\ngithub.com/cockroachdb/pebble/")
+	t.Run("manual", func(t *testing.T) {
+		t.Parallel()
+		followTheManual(t, i)
+	})
+	secret := newNetwork(t, i, address).newContainer(t, 1).newSecret(t)
 	for _, kind := range []string{"broadcast", "store"} {
-		platforms := map[string]platform{"compose": compose{kind}, "kubernetes": kubernetes{load(t, kind)}}
+		platforms := map[string]platform{
+			"compose": compose{kind}, "kubernetes": kubernetes{load(t, kind), secret},
+		}
 		for name, p := range platforms {
 			t.Run(name+"/"+kind, func(t *testing.T) {
 				t.Parallel()
@@ -267,6 +309,9 @@ func life(t *testing.T, newCluster func() *cluster) {
 	old.container(t, 3).stop(t)
 	old.up(t, "", 3)
 	old.read(t, 3, "before the backup")
+	if _, shared := old.platform.(kubernetes); shared {
+		old.refusesOtherPods(t)
+	}
 	to, members := "http://127.0.0.1:7201", []string{"members"}
 	if old.store {
 		to, members = "redis://127.0.0.1:6379", []string{"kv", "members"}

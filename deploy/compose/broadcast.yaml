@@ -17,10 +17,13 @@ x-process: &process
 
 x-cluster: &cluster
   PAXON_CLUSTER: ${PAXON_CLUSTER:-demo}
+  # The processes are on the project's own network, and the ports below are published on loopback only.
+  PAXON_TRUSTED_NETWORK: links,clients
+  PAXON_API_HOSTS: localhost # So a web page cannot reach them under a name of its own.
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_API: ":7201"
 
-# The ports have no authentication and no TLS, so only this machine reaches them.
+# The ports need no credentials. Before you publish one beyond 127.0.0.1, give it some: see docs/security.md.
 services:
   p1:
     <<: *process

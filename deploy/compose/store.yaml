@@ -17,12 +17,15 @@ x-process: &process
 
 x-cluster: &cluster
   PAXON_CLUSTER: ${PAXON_CLUSTER:-shop}
+  # The processes are on the project's own network, and the ports below are published on loopback only.
+  PAXON_TRUSTED_NETWORK: links,clients
+  PAXON_API_HOSTS: localhost # So a web page cannot reach them under a name of its own.
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_REDIS: ":6379"
   PAXON_METRICS: ":7201"
   PAXON_ENGINE: ordered # Or registers, which has no leader. Only a restore changes the engine of a store.
 
-# The ports have no authentication and no TLS, so only this machine reaches them.
+# The ports need no credentials. Before you publish one beyond 127.0.0.1, give it some: see docs/security.md.
 services:
   p1:
     <<: *process

@@ -21,6 +21,7 @@ USER 65532:65532
 ENV PATH=/usr/bin PAXON_DIR=/var/lib/paxon/data PAXON_LISTEN=:7101
 VOLUME /var/lib/paxon
 # Links between processes, HTTP, and clients of Redis. The last two need PAXON_API, or PAXON_METRICS and PAXON_REDIS.
+# Each needs a credential or PAXON_TRUSTED_NETWORK: see docs/security.md.
 EXPOSE 7101 7201 6379
 HEALTHCHECK --interval=10s --timeout=5s --start-period=5m CMD ["paxon", "status", "--ready"]
 ENTRYPOINT ["paxon"]

@@ -21,8 +21,11 @@ peers:
 # Stable storage of this process alone, on a local disk. A process that has lost it must not start again.
 dir: /var/lib/paxon-kv
 
-# For clients of Redis. Programs that reach this address may read and write, unless requirepassFile is set.
+# For clients of Redis. Without a password, all programs of this machine may read and write.
 redis: 127.0.0.1:6379
+
+# Passwords, one on each line. Beyond loopback, redis and metrics need this file.
+#requirepassFile: /etc/paxon/password
 
 # The most connections to it. It bounds the memory: see "Memory" in operations.md.
 #redisConnections: 10000
@@ -37,8 +40,12 @@ engine: ordered
 # true for a process that "paxon kv members add" adds to a cluster.
 #join: false
 
-# Mutual TLS between the processes. "paxon certs" makes the files, which the user paxon must be able to read.
-#tls: {ca: /etc/paxon/ca.crt, cert: /etc/paxon/p1.crt, key: /etc/paxon/p1.key}
+# Mutual TLS between the processes, which peers on other machines need. "paxon secret cluster.pem" makes the
+# file once. On each machine: install -o paxon -m 600 cluster.pem /etc/paxon
+#tls: {secret: /etc/paxon/cluster.pem}
+
+# The ports that need no credential beyond loopback, because a firewall keeps strangers out.
+#trustedNetwork: [links, clients]
 
 # The least severe level that is logged. journalctl --unit paxon-kv shows the log.
 # systemctl reload paxon-kv applies a change.

@@ -21,8 +21,11 @@ peers:
 # Stable storage of this process alone, on a local disk. A process that has lost it must not start again.
 dir: /var/lib/paxon
 
-# HTTP. Programs that reach this address may broadcast and read, unless apiTokenFile is set.
+# HTTP. Without a token, all programs of this machine may broadcast and read.
 api: 127.0.0.1:7201
+
+# Tokens, one on each line. Beyond loopback, api needs this file.
+#apiTokenFile: /etc/paxon/token
 
 # The most connections to it. It bounds the memory: see "Memory" in operations.md.
 #apiConnections: 2048
@@ -40,8 +43,12 @@ api: 127.0.0.1:7201
 # Set it together with retainBytes. The log warns at half of it.
 #absentBytes: 50GB
 
-# Mutual TLS between the processes. "paxon certs" makes the files, which the user paxon must be able to read.
-#tls: {ca: /etc/paxon/ca.crt, cert: /etc/paxon/p1.crt, key: /etc/paxon/p1.key}
+# Mutual TLS between the processes, which peers on other machines need. "paxon secret cluster.pem" makes the
+# file once. On each machine: install -o paxon -m 600 cluster.pem /etc/paxon
+#tls: {secret: /etc/paxon/cluster.pem}
+
+# The ports that need no credential beyond loopback, because a firewall keeps strangers out.
+#trustedNetwork: [links, clients]
 
 # The least severe level that is logged. journalctl --unit paxon shows the log.
 # systemctl reload paxon applies a change.

@@ -1,5 +1,10 @@
 # Three processes of a broadcast cluster, for Kubernetes 1.28 or later. docs/deploy.md is the manual.
-# Set the image below, then: kubectl apply --filename broadcast.yaml
+# Set the image below, then:
+#
+#   paxon secret cluster.pem
+#   (umask 077; openssl rand -hex 32 > token)
+#   kubectl create secret generic paxon --from-file cluster.pem --from-file token
+#   kubectl apply --filename broadcast.yaml
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -9,6 +14,10 @@ data:
   PAXON_CLUSTER: demo
   # The processes that the cluster begins with. A pod with another number joins.
   PAXON_PEERS: 1=paxon-1.paxon-peers:7101,2=paxon-2.paxon-peers:7101,3=paxon-3.paxon-peers:7101
+  # These files are those of the Secret.
+  PAXON_TLS_SECRET: /etc/paxon/cluster.pem
+  PAXON_API_TOKEN_FILE: /etc/paxon/token
+  PAXON_TOKEN_FILE: /etc/paxon/token # For the commands of "kubectl exec".
   PAXON_LOG_FORMAT: json
   PAXON_API: ":7201"
   # These two fit the limit on memory below, by the formula in docs/operations.md.
@@ -122,6 +131,10 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /var/lib/paxon}
+            - {name: secrets, mountPath: /etc/paxon, readOnly: true}
+      volumes:
+        - name: secrets
+          secret: {secretName: paxon, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -140,7 +153,7 @@ spec:
   selector:
     matchLabels: {app.kubernetes.io/name: paxon}
 ---
-# Without TLS, any pod that reaches the links can act as a process. All pods may reach the ports for clients.
+# Only the processes may reach the links. All pods may reach the ports for clients, which need the token.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -31,6 +31,9 @@ spec:
         capabilities: {drop: [ALL]}
       volumeMounts:
         - {name: data, mountPath: /var/lib/paxon}
+        - {name: secrets, mountPath: /etc/paxon, readOnly: true}
   volumes:
     - name: data
       persistentVolumeClaim: {claimName: data-NAME-NUMBER}
+    - name: secrets
+      secret: {secretName: NAME, defaultMode: 0440}
