@@ -5,7 +5,6 @@ package live
 import (
 	"context"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
@@ -38,8 +37,8 @@ func TestTakeoversOnNFS(t *testing.T) {
 		return
 	}
 	variant := []string{"fall+spring+summer", "summer", "fall+summer", "spring+summer"}[*seed%4]
-	t.Run(variant+" with default options", func(t *testing.T) {
-		c := newNFSCluster(t, variant, "defaults")
+	t.Run(variant+" with takeovers", func(t *testing.T) {
+		c := newNFSCluster(t, variant, documented)
 		require.Empty(t, c.takeOver(1), "p2 has lost acknowledged messages")
 		if !strings.Contains(variant, "spring") { // Spring elects only with a majority.
 			require.Empty(t, c.takeOver(2), "p3 has lost acknowledged messages")
@@ -48,45 +47,40 @@ func TestTakeoversOnNFS(t *testing.T) {
 		c.send(1, 1)
 		require.Empty(t, c.lost(1), "p1 has lost acknowledged messages")
 	})
-	t.Run(variant+" with the documented options", func(t *testing.T) {
-		c := newNFSCluster(t, variant, documented)
-		require.Empty(t, c.takeOver(1), "p2 has lost acknowledged messages")
-	})
 	for victim, role := range []string{"the leader", "a follower"} {
 		t.Run(variant+" with a power cut of "+role, func(t *testing.T) {
-			options := []string{"defaults", documented}[(int(*seed/4%2)+victim)%2]
-			c := newNFSCluster(t, variant, options, frequentRemovals)
+			c := newNFSCluster(t, variant, documented, frequentRemovals)
 			c.cutPower(1+victim, 2-victim)
 		})
 	}
-	t.Run("summer with nocto", func(t *testing.T) {
-		c := prepareNFSCluster(t, 1, "summer", "nocto")
-		c.launch(1)
-		c.awaitStatus(1, func(s client.Status) bool {
-			return !s.Ready && strings.Contains(read(t, c.path(1, "log")), "is mounted with nocto")
+	for options, flaw := range map[string]string{"nocto": "with nocto", "defaults": "without lookupcache"} {
+		t.Run("summer with "+options, func(t *testing.T) {
+			c := prepareNFSCluster(t, 1, "summer", options)
+			c.launch(1)
+			c.awaitStatus(1, func(s client.Status) bool {
+				return !s.Ready && strings.Contains(read(t, c.path(1, "log")), "is mounted "+flaw)
+			})
+			require.NoDirExists(t, c.share+"/1/p1")
 		})
-		require.NoDirExists(t, c.share+"/1/p1")
-	})
+	}
 	t.Run("summer with a removed mark", func(t *testing.T) {
 		r := newRelay(t)
-		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint("port=", r.port))
+		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint(documented, ",port=", r.port))
 		c.start(1, 2, 3)
 		require.NoError(t, os.Remove(c.killBetweenRenames(r)))
 		c.start(2)
 		c.send(2, 1)
 		require.NotEmpty(t, c.lost(2), "the test does not notice a forgotten vote")
 	})
-	for _, options := range []string{"defaults", documented} {
-		runOnOneDisk(t, variant, options)
-	}
+	runOnOneDisk(t, variant)
 }
 
 // runOnOneDisk has the scenes in which further disks would only hide a forgotten vote.
-func runOnOneDisk(t *testing.T, variant, options string) {
+func runOnOneDisk(t *testing.T, variant string) {
 	t.Helper()
-	t.Run("summer with a kill between two renames, "+options, func(t *testing.T) {
+	t.Run("summer with a kill between two renames", func(t *testing.T) {
 		r := newRelay(t)
-		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint(options, ",port=", r.port))
+		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint(documented, ",port=", r.port))
 		c.start(1, 2, 3)
 		c.killBetweenRenames(r)
 		for _, p := range []int{2, 1} {
@@ -95,8 +89,8 @@ func runOnOneDisk(t *testing.T, variant, options string) {
 			require.Empty(t, c.lost(p), "p%d has lost acknowledged messages", p)
 		}
 	})
-	t.Run(variant+" with two processes and open files on one mount, "+options, func(t *testing.T) {
-		c := prepareNFSCluster(t, 1, variant, options, frequentRemovals)
+	t.Run(variant+" with two processes and open files on one mount", func(t *testing.T) {
+		c := prepareNFSCluster(t, 1, variant, documented, frequentRemovals)
 		require.NoError(t, unix.Unmount(c.path(2, "mount"), 0))
 		require.NoError(t, unix.Mount(c.path(1, "mount"), c.path(2, "mount"), "", unix.MS_BIND, ""))
 		c.start(1, 2, 3)
@@ -113,8 +107,8 @@ func runOnOneDisk(t *testing.T, variant, options string) {
 		}
 		require.True(t, renamed(), "no open file was replaced")
 	})
-	t.Run(variant+" with a crash of the server, "+options, func(t *testing.T) {
-		c := prepareNFSCluster(t, 1, variant, options)
+	t.Run(variant+" with a crash of the server", func(t *testing.T) {
+		c := prepareNFSCluster(t, 1, variant, documented)
 		c.start(1, 2, 3)
 		c.send(1, 1)
 		c.crashServer()
@@ -254,14 +248,10 @@ func (c *nfsCluster) takeOver(leader int) map[string]tob.Position {
 		c.awaitStatus(p, func(s client.Status) bool {
 			return int(s.Leader) == leader && s.NextBatch > last.Instance
 		})
-		for disk := 1; disk <= 3; disk++ {
-			c.cacheOwners(p, disk)
-		}
 	}
 	c.forward(leader, "0")
 	for p := leader + 1; p <= 3; p++ {
 		c.signal(unix.SIGSTOP, p)
-		c.cacheAbsence(p, leader, int(last.Instance)+count)
 	}
 	c.send(leader, count)
 	c.kill(leader)
@@ -290,33 +280,6 @@ func (c *nfsCluster) cutPower(victim, survivor int) {
 	c.send(survivor, 3)
 	require.Contains(c.t, read(c.t, info), "status: confirmed", "the lease has ended")
 	require.Empty(c.t, c.lost(survivor), "acknowledged messages are lost")
-}
-
-// cacheAbsence looks for an owner's blocks up to a key, through the mount of p. That NFS client then
-// remembers the missing ones, as it does after a poll. So the scene does not depend on when a process polls.
-func (c *nfsCluster) cacheAbsence(p, owner, last int) {
-	for disk := 1; disk <= 3; disk++ {
-		for key := 1; key <= last; key++ {
-			block := fmt.Sprintf("%s/%d/p%d/%d", c.path(p, "mount"), disk, owner, key)
-			if _, err := os.Stat(block); err != nil {
-				require.ErrorIs(c.t, err, fs.ErrNotExist)
-			}
-		}
-	}
-}
-
-// cacheOwners waits until the NFS client of p has the final listing of a disk. A later listing from the
-// server would show that the directories have changed, and so end the cached absences.
-func (c *nfsCluster) cacheOwners(p, disk int) {
-	root := fmt.Sprintf("%s/%d", c.path(p, "mount"), disk)
-	require.NoError(c.t, await(func() (bool, error) {
-		err := unix.Statx(unix.AT_FDCWD, root, unix.AT_STATX_FORCE_SYNC, unix.STATX_ALL, &unix.Statx_t{})
-		if err != nil {
-			return false, err
-		}
-		owners, err := filepath.Glob(root + "/p?")
-		return len(owners) == 3, err
-	}), root)
 }
 
 // send broadcasts messages one after the other, and returns the last position.
