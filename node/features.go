@@ -1,6 +1,10 @@
 package node
 
-import "slices"
+import (
+	"slices"
+
+	"paxon/node/link"
+)
 
 // A feature is a word by which a build tells its peers what it can do: see link.Config.Features. The last
 // release has all of these. It asks its peers for them, so a process must keep announcing them.
@@ -13,11 +17,18 @@ const (
 	featureHeartbeats = "heartbeats" // Its Registers send heartbeats.
 )
 
-// requiredOfPeers returns those of a process's own features that the last release has too. The code takes
-// them for granted, so the links refuse a peer that lacks one.
-func requiredOfPeers(own []string) []string {
+// requireReleasedFeatures makes the links also require those of their own features that the last release has.
+// The code takes them for granted.
+func requireReleasedFeatures(c *link.Config) {
 	released := []string{
 		featureMembers, featureLabels, featureFailover, featureProbes, featureStreams, featureHeartbeats,
 	}
-	return slices.DeleteFunc(released, func(feature string) bool { return !slices.Contains(own, feature) })
+	released = slices.DeleteFunc(released, func(f string) bool { return !slices.Contains(c.Features, f) })
+	others := c.Require
+	c.Require = func() []string {
+		if others == nil {
+			return released
+		}
+		return slices.Concat(released, others())
+	}
 }

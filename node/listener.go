@@ -53,8 +53,7 @@ func (r *running) startLinks(c link.Config) (err error) {
 				"Close: start the process again", err))
 		})
 	}
-	required := requiredOfPeers(c.Features)
-	c.Require = func() []string { return required }
+	requireReleasedFeatures(&c)
 	r.links, err = link.Listen(c)
 	return err
 }

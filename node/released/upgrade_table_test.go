@@ -91,6 +91,11 @@ func upgradeFullTable(t *testing.T, earlier, today string) {
 	l.progress(c, "p3 runs this build again")
 	l.end(c)
 
+	c.configure(3, fmt.Sprintf("joinAs: %q\njoining: {via: ['http://%s']}\n", c.links[3], c.clients[0]))
+	c.start(3, earlier)
+	refused := func() bool { return strings.Contains(c.log(3), `lacks the feature \"full-table\"`) }
+	require.Eventually(t, refused, guard, time.Millisecond, "a newcomer of the earlier build must stay out")
+
 	sender, err := client.New("http://" + c.clients[0])
 	require.NoError(t, err)
 	defer sender.Close()
