@@ -120,7 +120,7 @@ func (r rollBack) take() {
 	r.endCopy()
 
 	if r.unaccused {
-		_ = r.cluster.Files(r.P).Remove(r.P.String() + "/starts.json") // A file system in memory does not fail.
+		_ = r.cluster.Files(r.P).Remove(r.P.String() + "/starts.json") // It cannot fail in memory.
 	}
 	r.endAll(Stop, witnesses)
 	r.start(r.P)
