@@ -29,12 +29,15 @@ func TestOnlyAListedPublicNameIsAllowed(t *testing.T) {
 	for _, host := range []string{
 		"", "127.0.0.1:7201", "[::1]:7201", "[::1]", "localhost", "a.localhost:1", "p1:7201",
 		"paxon.prod.svc.cluster.local", "proxy.example.com.:443", "DB1.example.com",
+		"localhost.localdomain:7201", "box.home.arpa", "box.home", "db1.corp", "db1.mail", "db1.lan",
+		"paxon.service.consul.",
 	} {
 		assert.True(t, AllowsHost(host, listed), host)
 	}
 	for _, host := range []string{
 		"example.org", "example.org.:7201", "127.0.0.1.example.org", "localhost.example.org",
 		"a.proxy.example.com", "proxy.example.com.example.org",
+		"1.2.0.192.in-addr.arpa", "box.myhome.arpa", "box.homes", "box.milan", "db1.corp.example.org",
 	} {
 		assert.False(t, AllowsHost(host, listed), host)
 	}

@@ -25,16 +25,22 @@ func nameOf(address string) string {
 	return strings.ToLower(strings.TrimSuffix(host, "."))
 }
 
+// private has the domains in which nobody can register a name. The first ones are reserved, or ICANN has
+// declined to delegate them. The last ones are in wide private use, and the public DNS does not have them.
+var private = []string{
+	".localhost", ".local", ".internal", ".test", ".home.arpa", ".home", ".corp", ".mail",
+	".localdomain", ".lan", ".svc", ".consul",
+}
+
 // registrable reports whether the public DNS could have a host.
 func registrable(host string) bool {
 	if _, err := netip.ParseAddr(host); err == nil {
 		return false
 	}
-	dot := strings.LastIndex(host, ".")
-	if dot < 0 {
+	if !strings.Contains(host, ".") {
 		return false
 	}
-	return !slices.Contains([]string{"localhost", "local", "internal", "test", "svc"}, host[dot+1:])
+	return !slices.ContainsFunc(private, func(domain string) bool { return strings.HasSuffix(host, domain) })
 }
 
 // CheckHosts returns an *Error if an entry of a list for AllowsHost could match no request.

@@ -63,7 +63,7 @@ type guard struct {
 	trusted bool
 	hosts   []string
 	// unready makes /readyz fail at an address where the server refuses all clients. A rolling upgrade then
-	// stops at the first process.
+	// stops at the first process. It is false for a monitor, which may be only for probes.
 	unready bool
 	log     logrus.FieldLogger
 	warned  atomic.Int64 // The minute since 1970 in which warnExposed has last logged.
@@ -125,7 +125,7 @@ const strangerTime = 15 * time.Second
 func (g *guard) public(r *http.Request) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
 	if reads && r.URL.Path == readyPath && g.unready {
-		return g.port().CheckAt(arrivedAt(r)) == nil
+		return g.checkPort(r) == nil
 	}
 	return reads && (g.publicReads || r.URL.Path == healthPath || r.URL.Path == readyPath)
 }
