@@ -1,12 +1,14 @@
 package service
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"io"
 
 	"paxon/examples/internal/restore"
 	"paxon/node"
+	"paxon/node/secure"
 )
 
 const usage = "expected one file, such as node1.yaml, or: -restore BACKUP node1.yaml"
@@ -15,6 +17,8 @@ const usage = "expected one file, such as node1.yaml, or: -restore BACKUP node1.
 type Arguments struct {
 	Config node.Config
 	Backup string // The file of -restore. Without one, the process runs.
+	// TokenForAll says that the program's routes need the token too, and not only those of the operator.
+	TokenForAll bool
 }
 
 // Parse reads the arguments of the program, and the configuration that they name.
@@ -22,6 +26,7 @@ func Parse(args []string) (a Arguments, err error) {
 	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	restore.Flag(flags, &a.Backup)
+	flags.BoolVar(&a.TokenForAll, "token-for-all", false, "")
 	if err := flags.Parse(args); err != nil {
 		return a, fmt.Errorf("%w: %s", err, usage)
 	}
@@ -34,7 +39,28 @@ func Parse(args []string) (a Arguments, err error) {
 		err = &node.ConfigError{File: file, Key: "api", Came: "missing", Expected: "host:port"}
 	}
 	if err == nil && a.Backup == "" {
-		err = a.Config.CheckExposure()
+		err = a.checkExposure()
 	}
 	return a, err
+}
+
+// checkExposure returns an error if other machines could use a route without a credential.
+func (a Arguments) checkExposure() error {
+	c := a.Config
+	if err := c.CheckExposure(); err != nil {
+		return err
+	}
+	if a.TokenForAll {
+		if c.APITokenFile == "" && len(c.APITokens) == 0 {
+			return errors.New("-token-for-all without a token: expected the key apiTokenFile")
+		}
+		return nil
+	}
+	c.APITLS, c.APITokens, c.APITokenFile = secure.Files{}, nil, ""
+	if c.CheckExposure() != nil {
+		return fmt.Errorf("api: only the operator's routes need a credential, so any machine that reaches "+
+			"%s could use the others: expected -token-for-all, once all clients send the token; "+
+			"or, if a firewall keeps strangers out, clients in trustedNetwork", c.API)
+	}
+	return nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"paxon/examples/internal/restore"
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/api"
 )
 
@@ -45,10 +46,10 @@ func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 func run[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]) Routes) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	config := machine.Config{Node: args.Config}
 	if args.Backup == "" {
-		return serve(ctx, config, m, routes)
+		return serve(ctx, args, m, routes)
 	}
+	config := machine.Config{Node: args.Config}
 	if err := restore.From(ctx, args.Backup, config, m); err != nil {
 		return err
 	}
@@ -57,17 +58,18 @@ func run[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]
 }
 
 func serve[M machine.Machine](
-	ctx context.Context, config machine.Config, m M, routes func(*machine.Replica[M]) Routes,
+	ctx context.Context, args Arguments, m M, routes func(*machine.Replica[M]) Routes,
 ) error {
-	listener, err := api.Listen(config.Node.API)
+	listener, err := api.Listen(args.Config.API)
 	if err != nil {
 		return err
 	}
-	r, err := machine.Open(config, m)
+	r, err := machine.Open(machine.Config{Node: args.Config}, m)
 	if err != nil {
 		return errors.Join(err, listener.Close())
 	}
-	handler := api.Guard(r.Node(), routes(r).handler(api.NewReplica(r)))
+	own := args.guard(r.Node(), routes(r).handler())
+	handler := beside(own, api.NewReplica(r))
 	server := &http.Server{Handler: handler, ReadTimeout: patience}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()
@@ -79,12 +81,27 @@ func serve[M machine.Machine](
 	return errors.Join(err, r.Close(), server.Close())
 }
 
-// handler serves the routes beside those of the operator.
-func (routes Routes) handler(operator http.Handler) http.Handler {
+// guard protects the program's routes.
+func (a Arguments) guard(n *node.Node, own http.Handler) http.Handler {
+	if a.TokenForAll {
+		return api.Guard(n, own)
+	}
+	return api.GuardOpen(n, own)
+}
+
+// beside serves the program's routes beside those of the operator.
+func beside(own, operator http.Handler) http.Handler {
 	mux := http.NewServeMux()
+	mux.Handle("/", own)
 	for _, path := range []string{"/v1/", "/metrics", "/healthz", "/readyz"} {
 		mux.Handle(path, operator)
 	}
+	return mux
+}
+
+// handler serves the routes.
+func (routes Routes) handler() http.Handler {
+	mux := http.NewServeMux()
 	for pattern, route := range routes {
 		mux.HandleFunc(pattern, func(w http.ResponseWriter, q *http.Request) {
 			ctx, cancel := context.WithTimeout(q.Context(), patience)
