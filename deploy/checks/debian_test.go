@@ -1,9 +1,11 @@
 package checks
 
 import (
+	"cmp"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -74,18 +76,55 @@ func TestOnlyAPurgeDisablesTheUnits(t *testing.T) {
 	require.Equal(t, []string{wants + "/paxon-mine.service"}, enabledAfter("purge"))
 }
 
-func TestAnUpgradeRestartsOnlyWhatPassesTheCheck(t *testing.T) {
-	root, mocks := t.TempDir(), t.TempDir()
-	require.NoError(t, os.MkdirAll(root+"/run/systemd/system", 0o700))
+// runningWith starts a process with one variable, and returns its id.
+func runningWith(t *testing.T, variable string) string {
+	t.Helper()
+	cat := exec.CommandContext(t.Context(), "cat")
+	cat.Env = []string{variable}
+	_, err := cat.StdinPipe()
+	require.NoError(t, err)
+	require.NoError(t, cat.Start())
+	t.Cleanup(func() { _ = cat.Wait() }) // The end of the context has killed it.
+	return strconv.Itoa(cat.Process.Pid)
+}
+
+func TestAnUpgradeHoldsBackOnlyAProcessWithAnOpenPort(t *testing.T) {
+	const word = "PAXON_TRUSTED_NETWORK="
+	const open = "no credential, so any machine that reaches"
+	require.Contains(t, read(t, "../../internal/exposure/port.go"), open)
+	mocks := t.TempDir()
 	for name, script := range map[string]string{
-		"systemctl":          `case "$*" in show*kv*) echo A=b PAXON_TRUSTED_NETWORK=links; esac`,
-		"runuser":            `shift 3; exec "$@"`,
-		"paxon":              `test "$PAXON_TRUSTED_NETWORK" = links`,
+		"systemctl": `case "$*" in
+			*MainPID*kv*) echo "$PID";;
+			*EnvironmentFiles*kv*) printf '%s (ignore_errors=yes)\n' gone 'the file';;
+			*Environment*kv*) printf '%s\n' "$UNIT";;
+			esac`,
+		"runuser": `shift 3; exec "$@"`,
+		"paxon": `[ "$PAXON_TRUSTED_NETWORK" = links ] && exit
+			case "$*" in *kv.yaml) echo "$REFUSAL";; *) echo "$OPEN";; esac >&2
+			exit 2`,
 		"deb-systemd-invoke": `echo "$@" >> invoked`,
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(mocks, name), []byte("#!/bin/sh\n"+script), 0o700))
 	}
 	t.Setenv("PATH", mocks+":"+os.Getenv("PATH"))
-	maintain(t, root, "postinst", "configure", "0.1.0")
-	require.Equal(t, "try-restart paxon-kv.service\n", read(t, root+"/invoked"))
+	t.Setenv("OPEN", open)
+	for name, c := range map[string]struct{ process, unit, file, refusal string }{
+		"in the unit":     {process: word + "clients", unit: "A=b " + word + "links"},
+		"beside a space":  {unit: `"NO_PROXY=a, \"b" ` + word + `links "B=c ` + word + `clients"`},
+		"in a file":       {unit: word + "clients", file: "# A comment.\n " + word + `"links"`},
+		"in the process":  {process: word + "links"},
+		"another mistake": {refusal: "joining: missing"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			root := t.TempDir()
+			require.NoError(t, os.MkdirAll(root+"/run/systemd/system", 0o700))
+			require.NoError(t, os.WriteFile(root+"/the file", []byte(c.file), 0o600))
+			t.Setenv("PID", runningWith(t, cmp.Or(c.process, "A=b")))
+			t.Setenv("UNIT", c.unit)
+			t.Setenv("REFUSAL", cmp.Or(c.refusal, open))
+			maintain(t, root, "postinst", "configure", "0.1.0")
+			require.Equal(t, "try-restart paxon-kv.service\n", read(t, root+"/invoked"))
+		})
+	}
 }

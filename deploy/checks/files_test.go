@@ -177,6 +177,8 @@ func TestKubernetesObjectsFitTogether(t *testing.T) {
 		require.Equal(t, m.set.Spec.VolumeClaimTemplates[0].Name+"-"+m.set.Name+"-2",
 			restore.Volumes[0].PersistentVolumeClaim.ClaimName)
 		require.Equal(t, pod.Spec.SecurityContext, restore.SecurityContext)
+		optional := restore.Volumes[1].Secret.Optional
+		require.True(t, optional != nil && *optional, "a cluster of an older manifest has no Secret")
 		require.Equal(t, []any{c.Image, c.VolumeMounts}, []any{
 			restore.Containers[0].Image, restore.Containers[0].VolumeMounts,
 		})

@@ -36,4 +36,5 @@ spec:
     - name: data
       persistentVolumeClaim: {claimName: data-NAME-NUMBER}
     - name: secrets
-      secret: {secretName: NAME, defaultMode: 0440}
+      # Only a ConfigMap that names its files needs the Secret. A restore opens no port.
+      secret: {secretName: NAME, defaultMode: 0440, optional: true}
