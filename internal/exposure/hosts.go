@@ -25,13 +25,6 @@ func nameOf(address string) string {
 	return strings.ToLower(strings.TrimSuffix(host, "."))
 }
 
-// private has the domains in which nobody can register a name. The first ones are reserved, or ICANN has
-// declined to delegate them. The last ones are in wide private use, and the public DNS does not have them.
-var private = []string{
-	".localhost", ".local", ".internal", ".test", ".home.arpa", ".home", ".corp", ".mail",
-	".localdomain", ".lan", ".svc", ".consul",
-}
-
 // registrable reports whether the public DNS could have a host.
 func registrable(host string) bool {
 	if _, err := netip.ParseAddr(host); err == nil {
@@ -39,6 +32,12 @@ func registrable(host string) bool {
 	}
 	if !strings.Contains(host, ".") {
 		return false
+	}
+	private := []string{
+		// These are reserved, or ICANN has declined to delegate them.
+		".localhost", ".local", ".internal", ".test", ".home.arpa", ".home", ".corp", ".mail",
+		// These are in wide private use, and the public DNS does not have them.
+		".localdomain", ".lan", ".svc", ".consul",
 	}
 	return !slices.ContainsFunc(private, func(domain string) bool { return strings.HasSuffix(host, domain) })
 }
