@@ -242,16 +242,18 @@ func (d *drawer) caspaxos() func() (job, bool) {
 }
 
 // walks runs the operator's walk, whose test .ci/hunt has built. Every second job draws its variants. Each
-// other one has a variant with assumptions of its own. All jobs walk the engine registers too.
+// other one has a variant with assumptions of its own. All jobs also walk registers and foundings.
 func (d *drawer) walks() func() (job, bool) {
-	const count, registers = 9, 3
+	const count, registers, foundings = 9, 3, 8
 	own, jobs := []string{"winter", "fall+summer", "cheap+fall+spring"}, 0
 	return func() (job, bool) {
 		command := "walk.test -test.run Walks$ -walk.first %d -walk.count %d -walk.registers %d"
+		command += " -walk.foundings %d"
 		if jobs++; jobs%2 == 0 {
 			command += " -walk.variant " + own[jobs/2%len(own)]
 		}
-		return job{args: commandf(command, d.seeds(count), count, registers), units: count + registers}, true
+		args := commandf(command, d.seeds(count), count, registers, foundings)
+		return job{args: args, units: count + registers + foundings}, true
 	}
 }
 
