@@ -105,6 +105,65 @@ func TestFoundersTakeACorrectedListUntilTheyHaveFounded(t *testing.T) {
 	})
 }
 
+// These variants have a vote only in the first start.
+func TestAStartThatHasOnlyWaitedCostsNoVote(t *testing.T) {
+	for _, variant := range []string{"winter", "crash-stop"} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				shortened := false
+				shorten := func(_ process.ID, c *node.Config) {
+					if shortened {
+						delete(c.Peers, 3)
+					}
+				}
+				c := unfounded(t, nodetest.Config{Variant: variant, Configure: shorten})
+				c.Start(1, 2)
+				require.Error(t, broadcastBriefly(t, c.Node(1), "early"))
+				c.Kill(1)
+				c.Stop(2)
+				shortened = true
+				c.Start(1, 2)
+				require.NoError(t, broadcastBriefly(t, c.Node(1), "by two"))
+			})
+		})
+	}
+}
+
+func TestACrashStopFounderThatHasWaitedHasNeverVoted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := unfounded(t, nodetest.Config{Variant: "crash-stop"})
+		c.Start(1)
+		c.Stop(1)
+		require.True(t, unvoted(t, c, 1))
+		c.Start(1, 2, 3)
+		c.Broadcast(1, []byte("voted"))
+		c.Stop(1)
+		_, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+		require.ErrorContains(t, err, "is of a crash-stop process")
+		require.ErrorAs(t, c.TryStart(1), new(*storage.CrashStopError))
+	})
+}
+
+// The directory of p1 is as an earlier release leaves it, if p3 has never started.
+func TestALateFounderOfAnExistingClusterIsToldToKeepItsPeers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{})
+		c.Stop()
+		for _, name := range []string{"p1/charter.json", "p1/peers.json", "p1/starts.json"} {
+			require.NoError(t, c.Files(1).Remove(name))
+		}
+		require.NoError(t, c.Files(3).RemoveAll("p3"))
+		c.Start(3)
+		require.ErrorContains(t, c.Node(3).Ready(t.Context()), "if the cluster has never served, list only")
+		c.Start(1)
+		<-time.After(meetingTime)
+		err := c.Node(3).Ready(t.Context())
+		require.ErrorContains(t, err, "it is not connected to p2:")
+		require.ErrorContains(t, err, "start the missing founders, or replace p3")
+		require.NotContains(t, err.Error(), "list only")
+	})
+}
+
 // With cheap, the emptied founder is an auxiliary. Its peer has never been connected to it.
 func TestAnEmptiedFounderVotesNowhere(t *testing.T) {
 	for _, variant := range []string{"fall+spring", "cheap+fall+spring"} {

@@ -78,12 +78,17 @@ func (f *founding) reason() string {
 	waits := fmt.Sprintf("%v is on a new directory, and %s", f.host.id, report.Founding)
 	ranBefore := fmt.Sprintf("if %v has run before, stop it, and correct dir or the mount", f.host.id)
 	switch {
+	case len(absent) > 0 && f.clusterExists():
+		return fmt.Sprintf("%s: it is not connected to %s: %s; otherwise keep peers as it is, because the "+
+			"cluster exists already: start the missing founders, or replace %v by a process with a new "+
+			"number: %s", waits, names(absent), ranBefore, f.host.id, foundersManual)
 	case len(absent) > 0 && len(f.charter) > 0:
 		return fmt.Sprintf("%s: it is not connected to %s: start all founders on the directories that they "+
 			"have just used; if one is lost, %s", waits, names(absent), foundersManual)
 	case len(absent) > 0:
-		return fmt.Sprintf("%s: it is not connected to %s: %s; otherwise start all founders, or list only "+
-			"the present ones under peers and add the others later", waits, names(absent), ranBefore)
+		return fmt.Sprintf("%s: it is not connected to %s: %s; otherwise start all founders, or, if the "+
+			"cluster has never served, list only the present ones under peers and add the others later: "+
+			"first %s", waits, names(absent), ranBefore, foundersManual)
 	case f.listens:
 		return fmt.Sprintf("%s: it listens for %v whether a member knows it: %s",
 			waits, listeningTime, ranBefore)
@@ -99,4 +104,16 @@ func (f *founding) reason() string {
 		}
 	}
 	return fmt.Sprintf("%s: not all founders have agreed yet: if that lasts, %s", waits, foundersManual)
+}
+
+// clusterExists reports whether another founder has told that it votes. A shorter list of peers could then
+// found a second cluster. The caller has locked mu.
+func (f *founding) clusterExists() bool {
+	for _, o := range f.offers {
+		founded := !o.Waits && len(o.Directories) > 0
+		if founded || o.accepts() {
+			return true
+		}
+	}
+	return false
 }

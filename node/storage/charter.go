@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"maps"
@@ -85,6 +86,23 @@ func (s *Storage) startsSoFar() process.Incarnation {
 	s.identity.mu.Lock()
 	defer s.identity.mu.Unlock()
 	return s.identity.file.Incarnation
+}
+
+// renewIfBlank makes the next start the first, if all starts so far have waited without a charter. The
+// directory gets a new name, because it may be an early copy of one that has voted since. So for the peers it
+// is an emptied directory, which gets no vote if a charter has the old name.
+func (s *Storage) renewIfBlank() error {
+	c, err := s.Charter()
+	if err != nil || !c.Blank() {
+		return err
+	}
+	if err := s.disclaim(logName, historyName); err != nil {
+		return err
+	}
+	return s.identity.change(func(f *identityFile) {
+		f.Incarnation = 0
+		f.Directory = rand.Text()
+	})
 }
 
 // openCharter brings the charter up to date before a start counts. A founder's first start begins to wait.

@@ -66,3 +66,45 @@ func TestAStartOfAnEarlierBuildEndsTheWait(t *testing.T) {
 	require.Zero(t, c)
 	require.NoError(t, s.Close())
 }
+
+func TestAFounderThatForgetsBeginsAnewUntilItHasACharter(t *testing.T) {
+	fs := vfs.NewMem()
+	id := testIdentity
+	id.Founds = true
+	id.Forgets = true
+	start := func(then Charter) (process.Incarnation, string) {
+		s, err := Open(testDir, id, testOptions(fs))
+		require.NoError(t, err)
+		c, err := s.Charter()
+		require.NoError(t, err)
+		require.True(t, c.Waits)
+		require.NoError(t, s.SetCharter(then))
+		require.NoError(t, s.Close())
+		return s.Incarnation(), s.Directory()
+	}
+	chosen := Charter{Directories: map[process.ID]string{1: "ONE", 2: "TWO"}, Waits: true}
+	_, first := start(Charter{Waits: true})
+	incarnation, second := start(chosen)
+	require.EqualValues(t, 1, incarnation)
+	require.NotEqual(t, first, second, "the directory may be a copy of one that has voted")
+	incarnation, third := start(chosen)
+	require.EqualValues(t, 2, incarnation)
+	require.Equal(t, second, third)
+}
+
+// Its images and its database have that name.
+func TestAStateMachineKeepsTheNameOfItsDirectory(t *testing.T) {
+	id := testIdentity
+	id.Founds = true
+	id.Forgets = true
+	opts := testOptions(vfs.NewMem())
+	opts.Imaged = true
+	var names []string
+	for range 2 {
+		s, err := Open(testDir, id, opts)
+		require.NoError(t, err)
+		names = append(names, s.Directory())
+		require.NoError(t, s.Close())
+	}
+	require.Equal(t, names[0], names[1])
+}

@@ -40,6 +40,10 @@ type Identity struct {
 	Keys string
 	// Founds says that the process is a founder, whose first start waits for the others: see Charter.
 	Founds bool
+	// Forgets says that the process keeps its votes in memory, so that only its first start has a vote. If it
+	// has only waited for a charter so far, Open makes this start the first, except with Options.Imaged.
+	// Options.Volatile implies Forgets.
+	Forgets bool
 }
 
 // identityFile is the content of identity.json.

@@ -27,7 +27,7 @@ func Inspect(dir string, id Identity, opts Options) (variant string, err error) 
 		return "", explainAccess(dir, err)
 	}
 	id.Variant, id.Records = cmp.Or(id.Variant, found.Variant), cmp.Or(id.Records, found.Records)
-	return found.Variant, explainAccess(dir, s.rehearse(id, opts.Volatile))
+	return found.Variant, explainAccess(dir, s.rehearse(id, opts))
 }
 
 // Unstarted reports whether the next Open of a directory would be its first start. It writes nothing.
@@ -38,7 +38,7 @@ func Unstarted(dir string, opts Options) bool {
 }
 
 // rehearse does the comparisons of Open on a copy of the small files in memory, which they may change.
-func (s *Storage) rehearse(id Identity, volatile bool) (err error) {
+func (s *Storage) rehearse(id Identity, opts Options) (err error) {
 	memory := vfs.NewMem()
 	if err := durable.MakeDir(memory, s.dir); err != nil {
 		return err
@@ -50,7 +50,7 @@ func (s *Storage) rehearse(id Identity, volatile bool) (err error) {
 		}
 	}
 	s.fs = memory
-	if err := s.identify(id, volatile); err != nil {
+	if err := s.identify(id, opts); err != nil {
 		return err
 	}
 	if s.peers, err = openPeers(memory, s.path(peersName)); err != nil {

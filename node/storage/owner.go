@@ -1,9 +1,13 @@
 package storage
 
 import (
+	"errors"
+	"os"
+
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/owner"
+	"paxon/node/durable"
 )
 
 // owner is this process with its directory.
@@ -33,6 +37,23 @@ func (s *Storage) refuseStrange(folders ...string) error {
 func (s *Storage) claim(fs vfs.FS, folders ...string) error {
 	for _, name := range folders {
 		if err := s.owner().Claim(fs, s.path(name)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// disclaim durably removes the owner of some folders of this directory, so that its name may change.
+func (s *Storage) disclaim(folders ...string) error {
+	if err := s.refuseStrange(folders...); err != nil {
+		return err
+	}
+	for _, name := range folders {
+		err := s.fs.Remove(s.fs.PathJoin(s.path(name), owner.FileName))
+		if err == nil || errors.Is(err, os.ErrNotExist) { // A killed start may have removed it.
+			err = durable.SyncDir(s.fs, s.path(name))
+		}
+		if err != nil && !errors.Is(err, os.ErrNotExist) {
 			return err
 		}
 	}
