@@ -236,7 +236,7 @@ func (c *container) newSecret(t *testing.T) string {
 	const path = "/var/lib/paxon/cluster.pem"
 	_, err := c.exec(t, nil, "paxon", "secret", path)
 	require.NoError(t, err)
-	defer os.Remove(c.root + path)
+	defer func() { _ = os.Remove(c.root + path) }()
 	return read(t, c.root+path)
 }
 
