@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/client"
+	reports "paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/seasons"
@@ -90,6 +92,7 @@ func Run(ctx context.Context, config Config) (Report, error) {
 	if err := r.startAll(ctx, fail); err != nil {
 		return Report{}, err
 	}
+	r.awaitFounding(ctx)
 	if len(r.Liars) > 0 {
 		promoting, cancel := r.patiently(ctx)
 		defer cancel()
@@ -145,9 +148,21 @@ func (r *run) startAll(ctx context.Context, fail context.CancelCauseFunc) error 
 	return errors.Join(group.Wait(), context.Cause(ctx))
 }
 
+// awaitFounding keeps all crashes behind the founding. A crash-stop process that is killed before it would
+// keep the others waiting for good.
+func (r *run) awaitFounding(ctx context.Context) {
+	founded := func(s client.Status) bool { return !strings.Contains(s.Problem, reports.Founding) }
+	r.await(ctx, r.Stall, founded)
+}
+
 // awaitReady waits until the correct processes can serve, so that no latency has the first election in it.
-// If that takes long, the run goes on all the same, and reports a stall or an error by itself.
 func (r *run) awaitReady(ctx context.Context, most time.Duration) {
+	r.await(ctx, most, func(s client.Status) bool { return s.Ready || s.Problem == "" })
+}
+
+// await waits until each correct process has had a wanted status. If that takes long, the run goes on all the
+// same, and reports a stall or an error by itself.
+func (r *run) await(ctx context.Context, most time.Duration, wanted func(client.Status) bool) {
 	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
 	all, _ := split(r.Processes, nil)
@@ -157,7 +172,7 @@ func (r *run) awaitReady(ctx context.Context, most time.Duration) {
 			if err != nil {
 				return
 			}
-			if s, err := c.Status(ctx); err != nil || s.Ready || s.Problem == "" {
+			if s, err := c.Status(ctx); err != nil || wanted(s) {
 				break
 			}
 			if wait.For(ctx, time.Millisecond) != nil {
