@@ -136,10 +136,10 @@ type paxonMember struct {
 	replaying sync.WaitGroup
 }
 
-// Leader implements Member.
+// Leader implements Member. There is none before the founding, so no load and no fault begins before it.
 func (m *paxonMember) Leader() (int, error) {
 	s, err := m.node.Status(m.running)
-	if err != nil {
+	if waits := m.node.Founding() != nil; waits || err != nil {
 		return -1, err
 	}
 	return memberOf(s.Leader), nil
