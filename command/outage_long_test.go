@@ -7,18 +7,34 @@ import (
 	"os/exec"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/client"
 )
+
+// found runs all processes and waits until each is ready. A test may then stop one at once.
+func (m *machines) found(t *testing.T) {
+	t.Helper()
+	for i := range m.urls {
+		m.start(t, i)
+	}
+	for _, url := range m.urls {
+		c, err := client.New(url)
+		require.NoError(t, err)
+		t.Cleanup(c.Close)
+		ready := func() bool { return c.Ready(t.Context()) == nil }
+		require.Eventually(t, ready, patience, 10*time.Millisecond)
+	}
+}
 
 // TestSendDuringOutages sends to a process that is frozen, and without a majority: each message is
 // delivered once.
 func TestSendDuringOutages(t *testing.T) {
 	m := startMachines(t)
-	for i := range 3 {
-		m.start(t, i)
-	}
+	m.found(t)
 	require.NoError(t, m.running[0].Process.Signal(syscall.SIGSTOP))
 	r := paxon(t, "", "send", "--timeout", "1s", "--to", m.urls[0], "--to", m.urls[1], "frozen")
 	require.Zero(t, r.status, "the other process is asked: %s", r.stderr)

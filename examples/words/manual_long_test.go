@@ -5,6 +5,7 @@ package main
 import (
 	"bufio"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -32,9 +33,9 @@ func TestManual(t *testing.T) {
 		CombinedOutput()
 	require.NoError(t, err, "%s", said)
 
-	start := func(p *trio.Process, input string) *bufio.Reader {
+	start := func(p *trio.Process, input io.Reader) *bufio.Reader {
 		c := exec.CommandContext(t.Context(), program, p.File)
-		c.Stdin, c.Stderr = strings.NewReader(input), t.Output()
+		c.Stdin, c.Stderr = input, t.Output()
 		out, err := c.StdoutPipe()
 		require.NoError(t, err)
 		require.NoError(t, c.Start())
@@ -47,17 +48,26 @@ func TestManual(t *testing.T) {
 		return count, counts
 	}
 	all := trio.Configure(t)
-	start(all[0], "")
-	for i, p := range all[1:] {
-		count, counts := answer(start(p, "hello\n"))
-		require.Equal(t, i+1, count)
-		require.Equal(t, fmt.Sprintf("map[hello:%d]", i+1), counts)
-	}
+	late, typed, err := os.Pipe()
+	require.NoError(t, err)
+	defer late.Close()
+	defer typed.Close()
+	start(all[0], nil)
+	second := start(all[1], strings.NewReader("hello\n"))
+	third := start(all[2], late) // Nothing is answered before all founders run.
+	count, counts := answer(second)
+	require.Equal(t, 1, count)
+	require.Equal(t, "map[hello:1]", counts)
+	_, err = io.WriteString(typed, "hello\n")
+	require.NoError(t, err)
+	count, counts = answer(third)
+	require.Equal(t, 2, count)
+	require.Equal(t, "map[hello:2]", counts)
 
 	all = trio.BesideLiar(t, words{"hello": 7})
-	start(all[0], "")
-	start(all[1], "")
-	count, counts := answer(start(all[2], "hello\n"))
+	start(all[0], nil)
+	start(all[1], nil)
+	count, counts = answer(start(all[2], strings.NewReader("hello\n")))
 	require.Equal(t, 1, count)
 	require.Equal(t, "map[hello:1]", counts)
 }
