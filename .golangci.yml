@@ -135,6 +135,7 @@ linters:
             - paxon/register$
             - paxon/consensus$
             - paxon/tob$
+            - paxon/tob/members$
             - paxon/tob/frame$
             - paxon/seasons$
         seasons:

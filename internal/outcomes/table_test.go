@@ -70,10 +70,13 @@ var subjects = []subject{
 	{
 		object: new(node.Node), open: openNode,
 		writes: slices.Concat(broadcasts, submits, []string{"Edit"}),
-		quick:  slices.Concat(submits, []string{"AwaitLeader"}),
+		quick:  slices.Concat(submits, []string{"AwaitLeader", "AwaitFounding"}),
 	},
 	{object: new(node.Cursor), open: openCursor},
-	{object: new(node.Registers), open: openRegisters, writes: changes, quick: submits},
+	{
+		object: new(node.Registers), open: openRegisters, writes: changes,
+		quick: slices.Concat(submits, []string{"AwaitFounding"}),
+	},
 
 	{object: new(machine.Replica[counts]), open: openReplica, writes: commands, quick: submits},
 	{object: new(machine.Session), open: openSession, writes: commands},

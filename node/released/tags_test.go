@@ -51,8 +51,8 @@ func TestTagsAreFixed(t *testing.T) {
 	for i, m := range seasons.Added() {
 		common = append(common, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
-	common = append(common, digest.Report{}, digest.Configured{}, report.Receiving{}, steward.Status{})
-	common = append(common, report.Durable{})
+	common = append(common, digest.Report{}, digest.Configured{}, report.Receiving{}, steward.Status{},
+		report.Durable{})
 	now := slices.Concat(tags(t, "every variant", common, 0), tags(t, "CASPaxos", caspaxos.Messages(), 0))
 	plain, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)
