@@ -58,7 +58,7 @@ func TestManual(t *testing.T) {
 	count, counts := answer(second)
 	require.Equal(t, 1, count)
 	require.Equal(t, "map[hello:1]", counts)
-	_, err = io.WriteString(typed, "hello\n")
+	_, err = typed.WriteString("hello\n")
 	require.NoError(t, err)
 	count, counts = answer(third)
 	require.Equal(t, 2, count)
