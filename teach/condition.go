@@ -64,6 +64,16 @@ func (r *Run) latest(pattern string, since int) int {
 	return 0
 }
 
+// earliest is like latest, but finds the first such event.
+func (r *Run) earliest(pattern string, since int) int {
+	for event := since + 1; event <= r.At(); event++ {
+		if r.shows(event, pattern) {
+			return event
+		}
+	}
+	return 0
+}
+
 // check returns an error unless a condition holds for the events after since. docs/stories.md lists them.
 func (r *Run) check(condition string, since int) error {
 	fallen := r.session.Fallen()

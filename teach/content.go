@@ -79,6 +79,7 @@ type Task struct {
 	From int    `json:"from"`           // The index of the step.
 	Keep bool   `json:"keep,omitempty"` // The later interventions of the story stay planned.
 	// Goals are conditions, as the order "expect" takes them. They must hold for the events after the step.
+	// The goal "then PATTERN" asks for an event after those of the goals above it.
 	Goals    []string `json:"goals,omitempty"`
 	Solution []string `json:"solution,omitempty"` // Orders that reach them.
 	Aims     []string `json:"aims,omitempty"`     // Each goal in words.

@@ -18,7 +18,7 @@ func (t Task) goals(scenes []Scene, r *Run) (all []scene.Goal) {
 			goal.Text = t.Aims[n]
 		}
 		goal.Text = r.style.words.Say(goal.Text)
-		if err := r.check(condition, since); err != nil && forbids(condition) {
+		if err := t.checkGoal(n, r, since); err != nil && forbids(condition) {
 			goal.State = "spoiled"
 			goal.Event, goal.Why = r.spoiler(condition, since, err)
 		} else if err != nil {
@@ -32,6 +32,49 @@ func (t Task) goals(scenes []Scene, r *Run) (all []scene.Goal) {
 		}
 	}
 	return all
+}
+
+// checkGoal returns an error unless the goal with an index holds for the events after since. A goal
+// "then PATTERN" counts only the events after those that the goals above it ask for.
+func (t Task) checkGoal(n int, r *Run, since int) error {
+	pattern, ordered := strings.CutPrefix(t.Goals[n], then)
+	if !ordered {
+		return r.check(t.Goals[n], since)
+	}
+	if r.reachedAt(t.Goals[:n+1], since) == 0 {
+		return fmt.Errorf("%q has not happened after the goals above it", pattern)
+	}
+	return nil
+}
+
+// then begins a goal whose event must follow those of the goals above it.
+const then = "then "
+
+// reachedAt is the first event after since by which the run has shown the events of some goals, in the order
+// that they demand. It is 0 if one is missing.
+func (r *Run) reachedAt(goals []string, since int) (reached int) {
+	for _, goal := range goals {
+		if !isPattern(goal) {
+			continue
+		}
+		after := since
+		pattern, ordered := strings.CutPrefix(goal, then)
+		if ordered {
+			after = max(since, reached)
+		}
+		event := r.earliest(pattern, after)
+		if event == 0 {
+			return 0
+		}
+		reached = max(reached, event)
+	}
+	return reached
+}
+
+// isPattern says whether a condition asks for an event.
+func isPattern(condition string) bool {
+	verb, _, _ := strings.Cut(strings.TrimSpace(condition), " ")
+	return !forbids(condition) && verb != "settled" && verb != "falls"
 }
 
 // forbids says whether a condition holds until an event spoils it.

@@ -145,8 +145,8 @@ func (t Task) solved(scenes []Scene) (*Run, error) {
 
 // missing is the first goal that a run has not reached, nil if it has reached all.
 func (t Task) missing(scenes []Scene, r *Run) error {
-	for _, goal := range t.Goals {
-		if err := r.check(goal, scenes[t.From].To); err != nil {
+	for n := range t.Goals {
+		if err := t.checkGoal(n, r, scenes[t.From].To); err != nil {
 			return err
 		}
 	}

@@ -110,6 +110,7 @@ func (s *section) task(steps []section) (task teach.Task, err error) {
 		case "goal":
 			goal, words, _ := strings.Cut(e.value, "|")
 			goal = condition(strings.TrimSpace(goal))
+			err = e.checkOrder(goal, task.Goals)
 			task.Goals = append(task.Goals, goal)
 			task.Aims = append(task.Aims, cmp.Or(strings.TrimSpace(words), aim(goal)))
 		case "hint":
@@ -134,6 +135,26 @@ func (s *section) task(steps []section) (task teach.Task, err error) {
 	return task, err
 }
 
+// checkOrder demands that a goal with "then" asks for an event, and that one of the goals above it does.
+func (e entry) checkOrder(goal string, above []string) error {
+	word, rest := firstWord(goal)
+	switch {
+	case word != "then":
+		return nil
+	case rest == "" || !asksForEvent(rest):
+		return atLine(e.line, "%.40q: expected a pattern after then, as in then p1 decides X", goal)
+	case !slices.ContainsFunc(above, asksForEvent):
+		return atLine(e.line, "%.40q follows no event: expected a goal with a pattern above it", goal)
+	}
+	return nil
+}
+
+// asksForEvent says whether a condition is a pattern, with "then" or without.
+func asksForEvent(text string) bool {
+	word, _ := firstWord(text)
+	return !slices.Contains([]string{"safe", "settled", "falls", "never", "within"}, word)
+}
+
 // order is the entry as package teach takes it, with the verb in lower case.
 func (e entry) order() string {
 	verb, rest := e.key, e.value
@@ -148,11 +169,11 @@ func (e entry) order() string {
 
 // condition puts a keyword into lower case. A pattern keeps its case, because x and X are different values.
 func condition(text string) string {
-	switch word, rest := firstWord(text); word {
-	case "safe", "settled", "falls", "never", "within":
-		return strings.TrimSpace(word + " " + rest)
+	word, rest := firstWord(text)
+	if word != "then" && asksForEvent(text) {
+		return text
 	}
-	return text
+	return strings.TrimSpace(word + " " + rest)
 }
 
 // aim puts a goal into words, for a story that gives none.

@@ -113,6 +113,8 @@ var mistakes = []struct{ old, wrong, expected string }{
 	{"do: p2 crashes", "", "line 28: the task has goals and no solution"},
 	{"from: Ask", "from: Asks", `line 32: from: "Asks"`},
 	{"## Start", "## Ask", "line 32: several steps"},
+	{"goal: p2", "goal: Then p2", `line 34: "then p2 crashes" follows no event`},
+	{"goal: never", "goal: then never", `line 36: "then never p1 crashes": expected a pattern`},
 	{"keep:", "mark:", `line 33: the key "mark" in the task`},
 }
 
