@@ -68,15 +68,7 @@ func (f *Follower) Applied() register.Instance { return f.host.applier.progress.
 // Await waits until an instance is applied, or an image has replaced it. The error is that of ctx, or of a
 // process that has stopped.
 func (f *Follower) Await(ctx context.Context, l register.Instance) error {
-	for {
-		changed := f.host.applier.progress.watch()
-		if f.Applied() > l {
-			return nil
-		}
-		if err := f.host.await(ctx, changed); err != nil {
-			return err
-		}
-	}
+	return f.host.awaitApplied(ctx, l)
 }
 
 // CatchUp waits until the machine has applied every message that was acknowledged before the call. It

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -71,4 +72,17 @@ func (p *progress) end(r *round) {
 		return
 	}
 	p.rounds = append(p.rounds, r)
+}
+
+// awaitApplied waits until an instance is applied, or an image has replaced it.
+func (h *host) awaitApplied(ctx context.Context, l register.Instance) error {
+	for {
+		changed := h.applier.progress.watch()
+		if h.applier.progress.applied() > l {
+			return nil
+		}
+		if err := h.await(ctx, changed); err != nil {
+			return err
+		}
+	}
 }

@@ -32,12 +32,18 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 	return first, err
 }
 
-// makeRoom saves the machine and drops its history whenever the disk is nearly full.
+// makeRoom saves the machine and drops its history whenever the disk is nearly full. It first lets the
+// machine apply that history, because a start warns before the machine has applied any of it.
 func (h *host) makeRoom() {
-	for err := h.await(h.stopped, h.opened); err == nil; {
-		if err = h.await(h.stopped, h.node.ShortOfRoom()); err == nil {
-			h.node.Log().Warn("the disk is nearly full: the replica saves its state, and drops its history")
-			h.node.Post(func() { h.part.Truncate(h.applier.progress.applied()) })
+	if h.await(h.stopped, h.opened) != nil {
+		return
+	}
+	for h.await(h.stopped, h.node.ShortOfRoom()) == nil {
+		h.node.Log().Warn("the disk is nearly full: the replica saves its state, and drops its history")
+		_, next := h.node.Bounds()
+		if h.awaitApplied(h.stopped, next-1) != nil {
+			return
 		}
+		h.node.Post(func() { h.part.Truncate(h.applier.progress.applied()) })
 	}
 }
