@@ -49,7 +49,8 @@ type look struct {
 // away from a proposer that is changing the key. A read that has taken Limits.MaxBackoff is not repeated.
 const looksMost = 3
 
-// Read reads the state of a key. It does the same as Change with Read{}, and is usually cheaper.
+// Read reads the state of a key. It is usually cheaper than Change with Read{}. Unlike that, it may overtake
+// the changes of this process that have not ended.
 func (p *CASPaxos) Read(key string, done func(Outcome)) Status {
 	if status := p.admits(key); status != Pending {
 		return status

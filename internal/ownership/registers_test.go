@@ -61,7 +61,8 @@ func (s *registers) changes(begin func(caspaxos.Change)) {
 			begin(change)
 			overwrite(change)
 		})
-		require.Equal(s.t, text, string(must(s.r.Read(s.ctx, key)).Value), "%T", change)
+		after := must(s.r.Change(s.ctx, key, caspaxos.Read{})) // A plain read may overtake the change.
+		require.Equal(s.t, text, string(after.State.Value), "%T", change)
 	}
 }
 
