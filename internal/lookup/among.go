@@ -2,56 +2,56 @@ package lookup
 
 import (
 	"context"
-	"errors"
-	"math"
 	"sync"
 	"time"
+
+	"paxon/internal/wait"
 )
 
-// ErrSlow says that a request was given up in a lookup, because another process has answered.
-var ErrSlow = errors.New("the lookup of its name takes too long, and another process has answered")
-
 // Among asks several processes at once, and returns their errors. Each call of ask must limit itself by
-// WithTimeout. Once one call has succeeded, the lookups of the others get the limit to end. So a name without
-// an answer does not hold up the processes that have one. The error of a call that is still in a lookup then
-// is ErrSlow.
-func Among(
-	parent context.Context, processes int, limit time.Duration, ask func(ctx context.Context, i int) error,
-) []error {
-	late, expire := context.WithCancel(context.WithoutCancel(parent))
-	defer expire()
-	last := time.AfterFunc(limit, expire)
-	last.Stop()
-	defer last.Stop()
-	answered := sync.OnceFunc(func() { last.Reset(limit) })
-	errs := make([]error, processes)
+// WithTimeout. Once one call has succeeded, the others get the limit to connect, and are then given up with
+// ErrGivenUp. So a name without an answer does not hold up the processes that have one.
+//
+// Package net/http reports its connections to Among. Any other client must call Connected.
+func Among(ctx context.Context, processes int, limit time.Duration, ask Request) []error {
+	attempts := make([]*attempt, processes)
+	for at := range attempts {
+		attempts[at] = begin(ctx)
+	}
 	var all sync.WaitGroup
-	for i := range errs {
+	var first sync.Once
+	errs := make([]error, processes)
+	for at, a := range attempts {
 		all.Go(func() {
-			errs[i] = unlessSlow(parent, late, func(ctx context.Context) error { return ask(ctx, i) })
-			if errs[i] == nil {
-				answered()
+			errs[at] = a.ask(ask, at)
+			if errs[at] != nil {
+				return
 			}
+			first.Do(func() {
+				for _, other := range attempts {
+					all.Go(func() { other.giveUpAfter(limit, at) })
+				}
+			})
 		})
 	}
 	all.Wait()
 	return errs
 }
 
-// unlessSlow calls ask, and gives it up with ErrSlow if it is in a lookup at the end of late.
-func unlessSlow(parent, late context.Context, ask func(context.Context) error) error {
-	ctx, cancel := context.WithCancel(parent)
-	defer cancel()
-	ctx, watch := AfterFunc(ctx, math.MaxInt64/2, func() {}) // It only tells which lookups run.
-	defer watch.Stop()
-	defer context.AfterFunc(late, func() {
-		if watch.pending() != "" {
-			cancel()
-		}
-	})()
-	err := ask(ctx)
-	if err != nil && ctx.Err() != nil && parent.Err() == nil {
-		return ErrSlow
+// ask makes the request, and ends the attempt. The error of a request that is given up is ErrGivenUp.
+func (a *attempt) ask(ask Request, at int) error {
+	defer a.end()
+	err := ask(a.asking, at)
+	a.stopConnecting()
+	if err != nil && GivenUp(a.asking) {
+		return ErrGivenUp
 	}
 	return err
+}
+
+// giveUpAfter gives the attempt up in favour of another process, unless it is decided within the limit.
+func (a *attempt) giveUpAfter(limit time.Duration, other int) {
+	if wait.For(a.connecting, limit) == nil {
+		a.giveUp(other)
+	}
 }

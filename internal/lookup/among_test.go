@@ -2,7 +2,6 @@ package lookup_test
 
 import (
 	"context"
-	"net/http/httptrace"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -18,19 +17,15 @@ func TestASlowNameIsAwaitedOnlyUntilAnotherProcessHasAnswered(t *testing.T) {
 		lookups := []time.Duration{20 * time.Second, 5 * time.Second, 6 * time.Second}
 		begun := time.Now()
 		ask := func(ctx context.Context, i int) error {
-			if trace := httptrace.ContextClientTrace(ctx); trace != nil {
-				trace.DNSStart(httptrace.DNSStartInfo{Host: "p.test"})
-				defer trace.DNSDone(httptrace.DNSDoneInfo{})
-			}
 			return wait.For(ctx, lookups[i])
 		}
 		errs := lookup.Among(t.Context(), len(lookups), 2*time.Second, ask)
-		require.Equal(t, []error{lookup.ErrSlow, nil, nil}, errs)
+		require.Equal(t, []error{lookup.ErrGivenUp, nil, nil}, errs)
 		require.Equal(t, 7*time.Second, time.Since(begun), "virtual time")
 	})
 }
 
-// The request to the silent process begins a little after the answer of the other one.
+// The silent process connects a little after the answer of the other one, so its own limit ends later.
 func TestASilentProcessIsNotTakenForASlowName(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const limit = 2 * time.Second
@@ -39,6 +34,7 @@ func TestASilentProcessIsNotTakenForASlowName(t *testing.T) {
 				return nil
 			}
 			require.NoError(t, wait.For(ctx, time.Millisecond))
+			require.NoError(t, lookup.Connected(ctx))
 			ctx, cancel := lookup.WithTimeout(ctx, limit)
 			defer cancel()
 			<-ctx.Done()

@@ -7,10 +7,11 @@ import (
 	"sync"
 )
 
-// ErrGivenUp says that a Round has given up a request before its first byte.
+// ErrGivenUp says that a request was given up before its first byte.
 var ErrGivenUp = errors.New("its lookup, dial or handshake takes too long, and another process has answered")
 
-// attempt is one request of a Round. It either gets a connection or is given up, whichever comes first.
+// attempt is one request of a Round or of Among. It either gets a connection or is given up, whichever comes
+// first.
 type attempt struct {
 	asking         context.Context // That of the request.
 	end            context.CancelFunc
@@ -67,20 +68,20 @@ func (a *attempt) successor() (other int, givenUp bool) {
 	return a.other, a.givenUp
 }
 
-// Connected tells a Round that the request with this context has a connection, and is about to be sent. The
-// error is ErrGivenUp if it must not be sent. Outside a Round the error is nil.
+// Connected says that the request with this context has a connection, and is about to be sent. The error is
+// ErrGivenUp if it must not be sent. Outside a Round and Among the error is nil.
 func Connected(ctx context.Context) error {
-	a, inRound := ctx.Value(attemptKey{}).(*attempt)
-	if inRound && !a.connect() {
+	a, found := ctx.Value(attemptKey{}).(*attempt)
+	if found && !a.connect() {
 		return ErrGivenUp
 	}
 	return nil
 }
 
-// GivenUp reports whether a Round has given up the request with this context. No byte of it was sent then.
+// GivenUp reports whether the request with this context was given up. No byte of it was sent then.
 func GivenUp(ctx context.Context) bool {
-	a, inRound := ctx.Value(attemptKey{}).(*attempt)
-	if !inRound {
+	a, found := ctx.Value(attemptKey{}).(*attempt)
+	if !found {
 		return false
 	}
 	_, givenUp := a.successor()

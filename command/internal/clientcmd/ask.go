@@ -31,7 +31,7 @@ func askAll[T any](ctx context.Context, processes []*client.Client, timeout time
 	for i, err := range errs {
 		a := &answers[i]
 		a.url = processes[i].BaseURL()
-		if errors.Is(err, lookup.ErrSlow) {
+		if errors.Is(err, lookup.ErrGivenUp) {
 			err = &client.UnreachableError{URL: a.url, Err: err}
 		}
 		a.err = Advise(err)
