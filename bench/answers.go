@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -29,6 +30,7 @@ func (l *load) done(messages []*Message, err error) {
 		}
 	}
 	l.answered += uint64(len(messages))
+	l.latest = now
 	if !l.callers {
 		l.free = append(l.free, messages...)
 	}
@@ -75,11 +77,44 @@ func (l *load) recordUnanswered() error {
 	return nil
 }
 
+// burstShare bounds a burst of answers: it lasts for at most this fraction of the silence before it.
+const burstShare = 8
+
+// awaitBurst returns once the next burst of answers is over. While the load is measured, the burst must have
+// a message that was submitted in the measured time.
+func (l *load) awaitBurst(ctx context.Context) error {
+	l.mu.Lock()
+	before, silentFrom := max(l.answered, l.earlier), l.latest
+	l.mu.Unlock()
+	err := Until(ctx, "an answer", func() (bool, error) {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if l.answered > before {
+			return true, l.err
+		}
+		silentFrom = l.latest
+		return false, l.err
+	})
+	if err != nil {
+		return err
+	}
+	silence := time.Since(l.begun) - silentFrom
+	return wait.For(ctx, silence/burstShare)
+}
+
+// edge is when a measured time begins or ends that is told to do so now. It is called with the lock held.
+func (l *load) edge() time.Duration {
+	if l.aligned {
+		return l.latest
+	}
+	return time.Since(l.begun)
+}
+
 // begin begins to measure, with a timeline of slices of a width, unless that is 0.
 func (l *load) begin(slice time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.from, l.phase, l.timeline.width = time.Since(l.begun), measuring, slice
+	l.from, l.phase, l.timeline.width = l.edge(), measuring, slice
 	l.earlier = l.handed.Load()
 }
 
@@ -98,15 +133,21 @@ func (l *load) cut() Window {
 }
 
 // end ends the measurement, once a message was both submitted and answered in it (B2). Earlier messages may
-// have had all their packets and fsyncs before it began.
+// have had all their packets and fsyncs before it began. An aligned load waits for one more burst, so a stall
+// at the end counts in full.
 func (l *load) end(ctx context.Context) error {
+	if l.aligned {
+		if err := l.awaitBurst(ctx); err != nil {
+			return err
+		}
+	}
 	return Until(ctx, "an answer", func() (bool, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		if l.err != nil || l.answered <= l.earlier {
 			return false, l.err
 		}
-		l.to, l.phase = time.Since(l.begun), measured
+		l.to, l.phase = l.edge(), measured
 		return true, nil
 	})
 }

@@ -34,7 +34,8 @@
 //	B2 Honest tail  each broadcaster is measured for one whole broadcast, however short Duration is,
 //	                so a cluster that hangs shows in the figures; a rate counts the whole time, and a
 //	                message in flight at the end has its latency; in an open loop latencies count from
-//	                when a message was due, and messages that were due and never sent count too
+//	                when a message was due, and messages that were due and never sent count too; a closed
+//	                loop without a Fault, Kill or Lie is measured from one burst of answers to another
 //	B3 Checked      every correct learner applied each message of the run once, unaltered,
 //	                and in the same order as every other process; Paxon keeps the order of each
 //	                broadcaster, too, except among Callers. After a crash a load sends messages again:
@@ -57,7 +58,8 @@
 // Their tests:
 //
 //	B1   TestClosedLoop, TestOpenLoop
-//	B2   TestWholeBroadcast, TestOpenLoop, TestLate, TestAStallAtTheEndIsMeasured
+//	B2   TestWholeBroadcast, TestOpenLoop, TestLate, TestAStallAtTheEndIsMeasured,
+//	     TestAClosedLoopIsMeasuredInWholeBursts
 //	B3   TestSequence, TestSequenceOutOfOrder, TestSequenceWithRepeats, TestCompare
 //	B4   TestRun has limits for each point; run.once has the order
 //	B5   TestRunCurves: a message of an earlier repetition would violate B3; TestOrder

@@ -34,6 +34,9 @@ type load struct {
 	handed atomic.Uint64 // given, for other goroutines. It grows before the member gets the messages.
 	wake   chan struct{} // Has a token if run may go on.
 
+	// aligned makes the measured time begin and end at an answer. See cluster.aligned.
+	aligned bool
+
 	gate       *wait.Gate // That of a member which gathers callers, or nil.
 	callers    bool       // See Setting.
 	submitting sync.Mutex // Lets one caller at a time use a Member that is no Caller.
@@ -51,6 +54,7 @@ type load struct {
 	free     []*Message // Those that have come back since run looked.
 	waiting  bool       // run needs a token.
 	answered uint64
+	latest   time.Duration // When the last answer came.
 	err      error
 	phase    phase
 	from, to time.Duration // When the measurement began and ended.

@@ -2,18 +2,22 @@ package bench
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"runtime/pprof"
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"paxon/process"
 )
 
 // load begins to broadcast at those of the processes that are here. A client broadcasts for all of them.
-func (c *child) load(at []process.ID, seed uint64) error {
+func (c *child) load(at []process.ID, seed uint64, aligned bool) error {
 	begin := func(m *member, i int) {
 		m.load = newLoad(m.Member, m.id, c.setting, i, len(at), seed)
+		m.load.aligned = aligned
 		c.loads.Go(func() error { return m.load.run(c.ctx) })
 	}
 	if len(c.broadcasters()) > 0 {
@@ -57,6 +61,15 @@ func (c *child) broadcasters() (all []*load) {
 	return all
 }
 
+// eachLoad takes a step at all loads side by side, because each waits for answers of its own.
+func (c *child) eachLoad(step func(*load, context.Context) error) error {
+	var all errgroup.Group
+	for _, l := range c.broadcasters() {
+		all.Go(func() error { return step(l, c.ctx) })
+	}
+	return all.Wait()
+}
+
 // begin begins to measure.
 func (c *child) begin(profile bool, slice time.Duration) (reply, error) {
 	if profile && c.profile == nil {
@@ -72,8 +85,13 @@ func (c *child) begin(profile bool, slice time.Duration) (reply, error) {
 	return reply{Used: u}, err
 }
 
-// count tells what was measured until now.
-func (c *child) count() (r reply, err error) {
+// count tells what was measured until now. With answered, each load first waits for a burst of answers.
+func (c *child) count(answered bool) (r reply, err error) {
+	if answered {
+		if err := c.eachLoad((*load).awaitBurst); err != nil {
+			return r, err
+		}
+	}
 	for _, l := range c.broadcasters() {
 		r.Counted += l.count()
 	}
@@ -83,10 +101,8 @@ func (c *child) count() (r reply, err error) {
 
 // end ends the measurement.
 func (c *child) end() (r reply, err error) {
-	for _, l := range c.broadcasters() {
-		if err := l.end(c.ctx); err != nil {
-			return r, err
-		}
+	if err := c.eachLoad((*load).end); err != nil {
+		return r, err
 	}
 	r.Used, err = c.used()
 	r.Profile = c.endProfile()

@@ -65,7 +65,8 @@ type request struct {
 
 	Call     json.RawMessage `json:"call,omitempty"`     // call.
 	Lie      LieKind         `json:"lie,omitempty"`      // lie.
-	Answered bool            `json:"answered,omitempty"` // cut: whether to wait for an answer first.
+	Answered bool            `json:"answered,omitempty"` // cut, count: whether to wait for an answer first.
+	Aligned  bool            `json:"aligned,omitempty"`  // load: see cluster.aligned.
 
 	GaveUp bool `json:"gaveUp,omitempty"` // stop: the missing answers will not come.
 }

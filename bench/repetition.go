@@ -39,7 +39,7 @@ func (c *cluster) measure(
 		return m, err
 	}
 	drain := c.setting.drainTime()
-	load := request{Do: doLoad, At: c.setting.broadcasters(c.leads), Seed: seed}
+	load := request{Do: doLoad, At: c.setting.broadcasters(c.leads), Seed: seed, Aligned: c.aligned()}
 	if c.setting.Fault != "" {
 		load.At = []process.ID{c.home()}
 	}
@@ -70,7 +70,7 @@ func (c *cluster) measure(
 	if err != nil {
 		return m, err
 	}
-	if m.after, err = c.end(ctx, load.At, 2*drain); err != nil {
+	if m.after, err = c.end(ctx, load.At, duration+2*drain); err != nil {
 		return m, err
 	}
 	if m.lost, err = c.lostCosts(ctx); err != nil {

@@ -8,11 +8,25 @@ import (
 	"paxon/process"
 )
 
+// aligned reports whether the measured time begins and ends with a burst of answers (B2). A closed loop gets
+// its answers in bursts, and a fixed time would hold one burst more or less, depending on where it begins.
+// An open loop has its own pace. After a fault, a crash or a lie, no answer may come for a long time.
+func (c *cluster) aligned() bool {
+	undisturbed := c.setting.Fault == "" && c.run.Kill == nil && c.run.Lie == nil
+	return c.setting.Rate == 0 && undisturbed
+}
+
 // begin begins the measured time. The processes without a load begin first, so that their costs cover all
-// messages that the loads count.
+// messages that the loads count. Aligned loads count from their last answer, so the costs begin just after one.
 func (c *cluster) begin(ctx context.Context, at []process.ID) (map[*remote]reply, error) {
 	asked := request{Do: doBegin, Profile: c.run.Profiles != "", Slice: c.run.Timeline}
 	loaded, others := c.byLoad(at)
+	if c.aligned() {
+		await := func(*remote) request { return request{Do: doCount, Answered: true} }
+		if _, err := askAll(ctx, "a delivery", 2*c.setting.drainTime(), loaded, await); err != nil {
+			return nil, err
+		}
+	}
 	found := map[*remote]reply{}
 	for _, group := range [][]*remote{others, loaded} {
 		replies, err := askAll(ctx, "the begin", 0, group, func(*remote) request { return asked })

@@ -21,3 +21,16 @@ func TestCostsCoverTheWholeBroadcast(t *testing.T) {
 	require.NoError(t, err)
 	require.GreaterOrEqual(t, math.Round(r.Forces*float64(r.Messages)), 2.)
 }
+
+// TestBurstsAreCountedWhole has answers come once in each round trip, and a duration that is no multiple of it.
+// No closed loop gets more than one answer in a round trip for each message in flight.
+func TestBurstsAreCountedWhole(t *testing.T) {
+	const trip = 400 * time.Millisecond
+	c := withDir(t, goodConfig())
+	c.Settings = []Setting{{Processes: 3, Variant: "multi", Size: 16, Outstanding: 1}}
+	c.Duration, c.WarmUp = 3*trip/2, 7*trip/4
+	c.RoundTrip = func(int, int) time.Duration { return trip }
+	r, err := Measure(t.Context(), c, "")
+	require.NoError(t, err)
+	require.LessOrEqual(t, r.PerSecond, 1/trip.Seconds())
+}
