@@ -58,7 +58,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	r := c.run
 	open = openRequest{
 		Setting: c.setting, Again: again, Suspicion: r.Suspicion, Repeats: r.Kill != nil || r.faulty(),
-		RoundTrip: r.longest(c.setting.Processes), Prepare: r.storage(c.setting) == TunedStorage,
+		RoundTrip: r.tripOfMembers(c.setting.Processes), Prepare: r.storage(c.setting) == TunedStorage,
 		MayLie: r.Lie != nil, Peers: make([]string, c.setting.Processes),
 	}
 	each := 1
@@ -102,6 +102,18 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 		}
 	}
 	return open, nil
+}
+
+// tripOfHosts stands for the round trip between machines, which is not measured. Any round trip gives the
+// other systems their deep pipelines, and this one is too short to change a time-out.
+const tripOfHosts = time.Millisecond
+
+// tripOfMembers is Setup.RoundTrip for a cluster of so many processes.
+func (c Config) tripOfMembers(processes int) time.Duration {
+	if len(c.Machines) > 0 {
+		return max(tripOfHosts, c.longest(processes))
+	}
+	return c.longest(processes)
 }
 
 // longest is the longest round trip between two of so many processes.

@@ -2,8 +2,11 @@ package bench
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/seasons"
 )
 
 func TestNoTwoChildrenGetOneAddress(t *testing.T) {
@@ -20,4 +23,14 @@ func TestNoTwoChildrenGetOneAddress(t *testing.T) {
 
 	_, err = disjoint(func() ([]reply, error) { return same, nil })
 	require.ErrorContains(t, err, "expected none twice")
+}
+
+func TestMembersOnOtherMachinesAreToldOfARoundTrip(t *testing.T) {
+	var c Config
+	require.Zero(t, c.tripOfMembers(3))
+	c.Machines = make([]Machine, 3)
+	require.Positive(t, c.tripOfMembers(3), "the drivers would keep their pipelines for loopback")
+	require.Equal(t, seasons.DefaultOptions(), seasons.OptionsFor(c.tripOfMembers(3)))
+	c.RoundTrip = func(int, int) time.Duration { return time.Second }
+	require.Equal(t, time.Second, c.tripOfMembers(3))
 }

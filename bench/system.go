@@ -29,8 +29,8 @@ type Setup struct {
 	Fsync       bool          // Whether everything promised is fsynced first.
 	Outstanding int           // The maximum number of messages in flight.
 	Suspicion   time.Duration // After how long without a message a leader is suspected.
-	// RoundTrip is the longest emulated round trip between two members, and 0 without delays. A system needs
-	// it to size its pipeline.
+	// RoundTrip is the longest emulated round trip between two members, and 0 on plain loopback. A system
+	// needs it to size its pipeline. With Config.Machines it is at least 1 ms, and the real one is unknown.
 	RoundTrip time.Duration
 	// Bandwidth is that of the member's emulated uplink and downlink, in bits a second. 0 is no limit.
 	Bandwidth int64

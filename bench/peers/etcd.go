@@ -244,8 +244,8 @@ func etcdInflightBytes(s bench.Setup) uint64 {
 
 // etcdSettings describes etcdConfig for the report.
 func etcdSettings() string {
-	return fmt.Sprintf("MaxSizePerMsg %d, MaxInflightMsgs %d (%d with --rtt), PreVote, CheckQuorum; "+
-		"with --bandwidth, MaxInflightBytes for a round trip and %v, in at least %d appends",
+	return fmt.Sprintf("MaxSizePerMsg %d, MaxInflightMsgs %d (%d with --rtt or --hosts), PreVote, "+
+		"CheckQuorum; with --bandwidth, MaxInflightBytes for a round trip and %v, in at least %d appends",
 		etcdMessage, etcdInflight, etcdFarInflight, etcdLinkQueue, etcdLinkAppends)
 }
 

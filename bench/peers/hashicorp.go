@@ -61,7 +61,7 @@ func (h hashicorpSystem) Settings(fsync bool) string {
 		log += ", file system whose Sync does nothing (written, not forced)"
 	}
 	return fmt.Sprintf("%s; MaxAppendEntries %d, BatchApplyCh, BatchingFSM, TCP transport, "+
-		"MaxRPCsInFlight %d (%d with --rtt); ApplyLog, futures collected in order",
+		"MaxRPCsInFlight %d (%d with --rtt or --hosts); ApplyLog, futures collected in order",
 		log, hashicorpAppend, raft.DefaultMaxRPCsInFlight, hashicorpFarRPCs)
 }
 
