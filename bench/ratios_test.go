@@ -104,3 +104,26 @@ func TestAVariantWithoutStorageHasRatios(t *testing.T) {
 	require.Len(t, r.Ratios(), 1)
 	require.Contains(t, r.ratiosTable(0), "none, against on")
 }
+
+func TestAPaxonThatIsHeldBackHasNoRatioToOtherSystems(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*Setting)
+		ratios int
+	}{
+		"defaults":     {func(*Setting) {}, 2},
+		"wider window": {func(s *Setting) { s.Window *= 2 }, 2},
+		"consecutive":  {func(s *Setting) { s.Window = 1 }, 0},
+		"small batch":  {func(s *Setting) { s.Batch = 1 }, 0},
+	} {
+		r := rivalsReport()
+		c.change(&r.Points[0].Setting)
+		assert.Len(t, r.Ratios(), c.ratios, name)
+		assert.Equal(t, c.ratios > 0, r.bestTable(0) != "", name)
+		assert.Equal(t, c.ratios > 0, r.summary() != "", name)
+
+		variant := r.Points[0]
+		variant.Variant = "paxos"
+		r.Points = append(r.Points, variant)
+		assert.Len(t, r.Ratios(), c.ratios+1, "%s: variants have the same limits", name)
+	}
+}

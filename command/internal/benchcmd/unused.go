@@ -34,6 +34,7 @@ func (o *Options) warn(notes io.Writer) {
 		"dir", "duration", "warm-up", "repeat")
 	idle(points && len(o.Rates) == 0 && !o.Curve, "without --rate or --curve", "arrivals")
 	idle(points && len(o.Peer) == 0, "without --peer", "peers-program")
-	idle(points && len(o.Peer) > 0, "on the systems of --peer, so it limits Paxon alone",
+	idle(points && len(o.Peer) > 0,
+		"on the systems of --peer, so a Paxon with less than its default gets no ratio to them",
 		"window", "consecutive", "batch")
 }
