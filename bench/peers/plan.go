@@ -116,6 +116,7 @@ func (p *plan) run(c *cobra.Command) (err error) {
 func measureAll(c *cobra.Command, config bench.Config) (bench.Report, error) {
 	show, finish := bar(c.ErrOrStderr(), config.Repeat*len(config.Settings))
 	config.KeepGoing, config.Majority = true, true
+	config.ExtendWarmUp = extendsWarmUp(c)
 	config.Progress = func(done, _ int, next bench.Setting) { show(done, nameOf(next)+" "+next.Load()) }
 	report, err := bench.Run(c.Context(), config)
 	finish()

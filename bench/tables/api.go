@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"paxon/bench"
 )
@@ -62,6 +63,8 @@ func (r *runner) api(ctx context.Context, measure measurer) (Result, error) {
 			config := r.benchOf(clusterRow{processes: 3}, bench.AtLeader, row.inFlight)
 			if row.route != "" {
 				config.Settings[0].System = row.route.Name()
+				// A route shows no instances, so it gets the time that the engine's first window took.
+				config.WarmUp += time.Duration(engine.ExtraWarmUp * float64(time.Second))
 			}
 			m, err := measure(ctx, config, "")
 			if err != nil {

@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -27,4 +28,19 @@ func TestAPI(t *testing.T) {
 	assert.Equal(t, "100", shares["64 in flight, node.SubmitAll"])
 	assert.Equal(t, "10", shares["64 in flight, POST /v1/broadcast"])
 	assert.Equal(t, "50", shares["8192 in flight, POST /v1/stream"])
+}
+
+func TestEachRowOfAPIWarmsUpForTheFirstWindow(t *testing.T) {
+	r := byzantineRunner()
+	r.Times.WarmUp, r.ExtendWarmUp = time.Second, true
+	_, err := r.api(t.Context(), func(_ context.Context, c bench.Config, _ string) (bench.Repetition, error) {
+		if c.Settings[0].System != "" {
+			assert.Equal(t, 3*time.Second, c.WarmUp)
+			return bench.Repetition{PerSecond: 1}, nil
+		}
+		assert.True(t, c.ExtendWarmUp)
+		assert.Equal(t, time.Second, c.WarmUp)
+		return bench.Repetition{PerSecond: 1, ExtraWarmUp: 2}, nil
+	})
+	require.NoError(t, err)
 }

@@ -61,6 +61,7 @@ func (r *runner) benchOf(c clusterRow, at bench.At, outstanding int) bench.Confi
 			At: at, Size: r.Size, Outstanding: outstanding,
 		}},
 		Duration: r.Times.Duration, WarmUp: r.Times.WarmUp, Repeat: 1, Dir: r.Dir, Catalog: r.Catalog,
+		ExtendWarmUp: r.ExtendWarmUp,
 	}
 }
 

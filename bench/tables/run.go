@@ -41,6 +41,8 @@ type Config struct {
 	// Times are those of a real loop, and of a load. Repeat is how often each is measured.
 	Times  Times
 	Repeat int
+	// ExtendWarmUp is like that of bench.Config, for the tables byzantine, api and seasons.
+	ExtendWarmUp bool
 	// After is the least time for which a process stays isolated. Before that, the loops run for half as
 	// long.
 	After time.Duration

@@ -51,6 +51,7 @@ func (o *Options) planFigures(notes io.Writer) (c figures.Config, err error) {
 		return c, cli.Usagef("--seeds %d: expected 1 or more", o.Seeds)
 	}
 	c.Seeds, c.Bench = o.Seeds, o.Bench
+	c.Bench.ExtendWarmUp = o.extendsWarmUp()
 	// Check only the times: the points of a figure are valid.
 	check := c.Bench
 	check.Settings = []bench.Setting{{Processes: 1, Size: bench.MinSize, Outstanding: 1}}

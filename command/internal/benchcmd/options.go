@@ -45,6 +45,9 @@ const both = "both"
 
 func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag) }
 
+// extendsWarmUp reports whether a warm-up may go on for the first window: no flag has fixed its time.
+func (o *Options) extendsWarmUp() bool { return !o.given("warm-up") && !o.Quick }
+
 // Run measures what the flags ask for.
 func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := errors.Join(o.planCheck(), o.planPictures(), o.planResume()); err != nil {
@@ -98,7 +101,7 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 		return err
 	}
 	o.addFaults()
-	o.Bench.ExtendWarmUp = !o.given("warm-up") && !o.Quick
+	o.Bench.ExtendWarmUp = o.extendsWarmUp()
 	if err := o.Bench.Check(); err != nil {
 		return cli.Usagef("--%w", err)
 	}

@@ -37,5 +37,17 @@ func TestOnlyTheDefaultWarmUpIsExtended(t *testing.T) {
 		o.Dimensions = bench.Dimensions{Processes: []int{3}, Sizes: []int{16}, Outstandings: []int{1}}
 		require.NoError(t, o.Plan(t.Context(), io.Discard))
 		assert.Equal(t, want, o.Bench.ExtendWarmUp, given)
+
+		o.Table, o.Clients, o.Keys = "byzantine", []int{1}, 1
+		table, err := o.planTables(io.Discard)
+		require.NoError(t, err)
+		assert.Equal(t, want, table.ExtendWarmUp, "a table with %s", given)
+
+		if !o.Quick { // A figure does not take it.
+			o.Figure, o.Scale, o.Seeds, o.Bench.ExtendWarmUp = "23a", "machine", 1, false
+			figure, err := o.planFigures(io.Discard)
+			require.NoError(t, err)
+			assert.Equal(t, want, figure.Bench.ExtendWarmUp, "a figure with %s", given)
+		}
 	}
 }
