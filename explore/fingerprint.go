@@ -44,7 +44,7 @@ type encoder struct {
 	as     []process.ID
 	naming int
 	// path is the pointers that lead to what is being written, so that cycles end.
-	path []unsafe.Pointer
+	path []pointer
 	// With tangled, written has the pointers whose values are in the form: see Model.Tangled.
 	tangled bool
 	written []pointer
@@ -185,13 +185,12 @@ func (e *encoder) pointer(v reflect.Value, p *shape) {
 		e.word(0)
 		return
 	}
-	at := v.UnsafePointer()
-	if i := slices.Index(e.path, at); i >= 0 && p.elem.sized {
+	this := pointer{v.UnsafePointer(), v.Type()}
+	if i := slices.Index(e.path, this); i >= 0 && p.elem.sized {
 		e.word(uint64(len(e.path)-i) + 1)
 		return
 	}
 	if e.tangled && p.elem.sized {
-		this := pointer{at, v.Type()}
 		if i := slices.Index(e.written, this); i >= 0 {
 			e.word(^uint64(i))
 			return
@@ -202,7 +201,7 @@ func (e *encoder) pointer(v reflect.Value, p *shape) {
 	if p.opaque {
 		return
 	}
-	e.path = append(e.path, at)
+	e.path = append(e.path, this)
 	e.value(v.Elem(), p.elem)
 	e.path = e.path[:len(e.path)-1]
 }

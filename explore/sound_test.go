@@ -150,6 +150,37 @@ type masked struct{ text string }
 
 func (masked) String() string { return "MASKED" }
 
+// front is a part that is the first field of its owner, and so has the owner's address.
+type front struct{ owner *owner }
+
+type owner struct {
+	front front
+	heard int
+}
+
+func (f *front) Receive(process.ID, process.Message) bool {
+	f.owner.heard++
+	if f.owner.heard == 3 {
+		panic("three")
+	}
+	return true
+}
+
+func (*front) Restarted(process.ID) {}
+func (*front) Turn()                {}
+
+func TestAPointerToAFirstFieldHidesNoState(t *testing.T) {
+	m := model(func(*explore.Host) explore.Part {
+		o := &owner{}
+		o.front.owner = o
+		return &o.front
+	})
+	m.Calls[0] = []explore.Call{tell("a")}
+	r := search(t, explore.Config{Model: m})
+	require.NotNil(t, r.Violation)
+	require.Equal(t, "three", r.Violation.Detail)
+}
+
 // The fingerprint misses captured variables, and Twins reports that.
 func TestTwinsFindsWhatIsHidden(t *testing.T) {
 	m := model(func(h *explore.Host) explore.Part {
