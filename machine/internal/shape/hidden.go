@@ -29,10 +29,12 @@ type search struct {
 	intended         bool
 }
 
-// place has a type, because a struct and its first field have one address.
+// place has a type, because a struct and its first field have one address. It has a length, because a
+// slice and its prefix do too.
 type place struct {
 	of      reflect.Type
 	address uintptr
+	length  int
 }
 
 func (s *search) visit(v reflect.Value) {
@@ -67,7 +69,10 @@ func (s *search) isNew(v reflect.Value) bool {
 	if kind := v.Kind(); kind != reflect.Pointer && kind != reflect.Map && kind != reflect.Slice {
 		return true
 	}
-	at := place{v.Type(), v.Pointer()}
+	at := place{of: v.Type(), address: v.Pointer()}
+	if v.Kind() == reflect.Slice {
+		at.length = v.Len()
+	}
 	known := s.seen[at]
 	s.seen[at] = true
 	return !known

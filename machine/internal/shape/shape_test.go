@@ -41,6 +41,8 @@ func TestHidden(t *testing.T) {
 	open := &disk{"path"}
 	ring := &holder[[]machine]{}
 	ring.field = []machine{ring, ring, memory{}}
+	list := []machine{memory{}, open}
+	prefixFirst := [2]machine{holder[[]machine]{list[:1]}, holder[[]machine]{list}}
 	for name, c := range map[string]struct {
 		machine
 		hides bool
@@ -53,6 +55,7 @@ func TestHidden(t *testing.T) {
 		"a field of that kind":  {holder[durable]{open}, true},
 		"a map of machines":     {holder[map[int]machine]{map[int]machine{1: memory{}, 2: open}}, true},
 		"a list of machines":    {holder[[]*disk]{[]*disk{nil, open}}, true},
+		"behind a known prefix": {holder[[2]machine]{prefixFirst}, true},
 		"an unintended wrapper": {sealed{open, false}, true},
 
 		"nil":                   {nil, false},
