@@ -24,7 +24,8 @@ type BroadcastBounds struct {
 	// Together is how many of them it broadcasts in one call, and so in one frame; 0 is for one.
 	Together int
 	// Handed is a process that also gets the messages of p1, one by one, from a client that names them; 0
-	// is for none. Then no process may crash, because p1 names its messages differently after a restart.
+	// is for none. The client must know the names that p1 gives. So no process may crash, and p1 must broadcast
+	// all its messages in one call: a search may leave a call out, and the next one then takes its names.
 	Handed process.ID
 	// Elections is how often each process, from p1 on, is told of another leader. All proposers in this
 	// list may be elected.
@@ -39,6 +40,11 @@ type BroadcastBounds struct {
 	Rounds, Instances uint64
 	// Crashes and Recoveries bound how often processes crash and start again.
 	Crashes, Recoveries int
+}
+
+// active is the last process that has calls or elections.
+func (b BroadcastBounds) active() int {
+	return max(len(b.Broadcasts), len(b.Elections), len(b.Beats), int(b.Handed))
 }
 
 // beat is how far a process has come, as heartbeats tell it.
@@ -85,7 +91,7 @@ func Broadcast(v seasons.Variant, b BroadcastBounds) Model {
 	of := planFor(v)
 	m := of.model(Bounds{
 		Processes: b.Processes, Crashes: b.Crashes, Recoveries: b.Recoveries,
-		Rounds: make([]int, max(len(b.Broadcasts), len(b.Elections), len(b.Beats))),
+		Rounds: make([]int, b.active()),
 	})
 	m.Build = func(h *Host) Part { return of.broadcaster(h, b) }
 	m.Leaders, m.Suspicions = b.Elections, max(0, cmp.Or(b.Suspicions, m.Suspicions))

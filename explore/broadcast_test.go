@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/explore"
+	"paxon/seasons"
 )
 
 // one is one message by one process, which leads; two is one each by two that may both
@@ -22,6 +23,13 @@ func two() explore.BroadcastBounds {
 	b.Instances = 1
 	b.Broadcasts, b.Elections = []int{1, 1}, []int{1, 1}
 	return b
+}
+
+func TestAProcessThatIsHandedMessagesIsNotLikeAnIdleOne(t *testing.T) {
+	b := one(0)
+	require.Len(t, explore.Broadcast(seasons.Paxos(), b).Symmetric, 2)
+	b.Handed = 2
+	require.NotContains(t, explore.Broadcast(seasons.Paxos(), b).Symmetric, b.Handed)
 }
 
 func TestFewStatesOfBroadcastArePinned(t *testing.T) { pinnedBroadcast(t, 0, fewStates) }

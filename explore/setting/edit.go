@@ -34,6 +34,9 @@ func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m ex
 	case v.Disks:
 		return m, about("edit", fmt.Errorf("an edit of %s: expected a variant whose members hold the copies",
 			v.Name))
+	case v.Roles.Assisted():
+		return m, about("edit", fmt.Errorf("an edit of %s: expected a variant without auxiliaries; "+
+			"its search without an edit has their demotions", v.Name))
 	}
 	for part := range strings.SplitSeq(s.Edit, ",") {
 		if !s.readEdit(part, &b) {

@@ -21,6 +21,7 @@ func TestEditsThatNoSearchCanHave(t *testing.T) {
 		"window of part broadcast":      func(s *setting.Setting) { s.Edit = "" },
 		"with an edit: expected one":    func(s *setting.Setting) { s.Reads = []int{1} },
 		"whose members hold the copies": func(s *setting.Setting) { s.Variant = "summer" },
+		"without auxiliaries":           func(s *setting.Setting) { s.Variant = "cheap" },
 		"an edit of a cluster of fast":  func(s *setting.Setting) { s.Variant = "fast" },
 	} {
 		s := setting.Setting{

@@ -301,6 +301,9 @@ func (s Setting) checkBroadcast() error {
 		(s.Crashes > 0 || len(s.Broadcasts) == 0 || s.Broadcasts[0] == 0):
 		return about("handed", fmt.Errorf("handed to process %d: expected 0 to %d, and 0 unless p1 "+
 			"broadcasts and no process crashes", s.Handed, s.Processes))
+	case s.Handed > 0 && s.Broadcasts[0] > max(1, s.Together):
+		return about("handed", fmt.Errorf("handed with %d messages of p1 in several calls: expected one "+
+			"message, or together %[1]d", s.Broadcasts[0]))
 	}
 	return nil
 }
