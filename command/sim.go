@@ -72,10 +72,13 @@ Without --processes, the runs have as many as the liars require.
 
 --part runs a single part, over links and disks whose every step is random. Such
 runs are many times as fast, and reach rarer orders of events: register,
-consensus, or caspaxos (the algorithm of the store). "--variant all" and
-"--part all" do the runs of every variant or part, one after the other, and
-print a table. The registers and consensus of a Byzantine variant do not run
-alone.
+consensus, or caspaxos (the algorithm of the store). They draw their own faults
+and load. A run of caspaxos also draws its number of acceptors, up to --processes.
+The registers and consensus of a Byzantine variant do not run alone.
+
+"--variant all" does the runs of every variant, one after the other, and prints
+a table. "--part all" does so for tob, consensus and register, but not for
+caspaxos or machine. The flags for faults and load then hold for tob alone.
 
 --part machine runs a replicated state machine on the variant, with sessions,
 reads, snapshots and lost files. It has three calls for each of --broadcasts.
@@ -129,7 +132,7 @@ func newSimCommand(p cli.Program) *cobra.Command {
   # One of four processes lies.
   paxon sim --variant byzantine --liars 1 --seeds 1000
 
-  # Everything.
+  # The broadcast, the consensus and the registers of every variant.
   paxon sim --variant all --part all --seeds 300000 --coverage`,
 		Args:   shell.NoArguments,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
@@ -149,7 +152,7 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.Lookup("variant").Usage += "; all runs every variant in turn"
 	f.StringVar(&o.Part, "part", string(sim.OfBroadcast),
 		"`PART` to run: tob (the whole of total order broadcast), consensus, register, caspaxos, "+
-			"machine or all")
+			"machine, or all for the first three")
 	f.Uint64Var(&o.Seed, "seed", 0, "seed of the first run")
 	f.Uint64Var(&o.Seeds, "seeds", 1, "number of runs, each with the next seed")
 	f.Uint64Var(&o.Steps, "steps", usual.Steps,

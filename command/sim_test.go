@@ -96,6 +96,8 @@ func TestSimUsage(t *testing.T) {
 		{"--variant all --trace x", "--variant all, --part tob: expected a single --seed"},
 		{"--part leader", `--part "leader": expected tob, consensus, register or all`},
 		{"--part register --faults loss", "--faults with --part register: it is for --part tob"},
+		{"--variant broken/promise-lost --part register --faults none", "--faults with --part register"},
+		{"--part caspaxos -n 9", "--processes 9 with --part caspaxos: expected 1 to 5"},
 		{"--seed 18446744073709551615 --seeds 2", "expected the last seed to fit into 64 bits"},
 		{"--broadcasts -1", "--broadcasts -1"},
 		{"--together -1", "--together -1"},
@@ -120,6 +122,10 @@ func TestSimParts(t *testing.T) {
 	require.Zero(t, status, problems)
 	require.Contains(t, out, "30 runs of the consensus of winter with 3 processes")
 	require.Contains(t, out, "(per core: ")
+
+	status, out, problems = simulated(t, "--part", "caspaxos", "-n", "5")
+	require.Zero(t, status, problems)
+	require.Contains(t, out, " with up to 5 acceptors at the start: ")
 }
 
 func TestSimEverything(t *testing.T) {

@@ -36,6 +36,9 @@
 //	progress     failures of seeds that are about what must happen in the end
 //	hygiene      one run, done twice
 //
+// A random run begins with 1 to 5 acceptors, and with at most Assumptions.Processes. It may have two further
+// processes. A higher Assumptions.Processes gives the same runs as 5.
+//
 // Each process draws its waits from a stream of its own, so that other choices of a run do not change them.
 // In half of the runs all processes share one stream, so that their waits coincide.
 //

@@ -25,6 +25,9 @@ import (
 // draws a partition.
 const MaxProcesses = 63
 
+// mostAcceptors is how many acceptors a run of package caspaxostest begins with at most.
+const mostAcceptors = 5
+
 // Options are the flags of paxon sim.
 type Options struct {
 	Program       cli.Program
@@ -233,12 +236,17 @@ func (o *Options) checkPart() error {
 		"steps", "faults", "failover", "broadcasts", "together", "duration", "edits", "joins", "liars",
 		"links", "aim",
 	} {
-		if o.given(flag) && !o.broken() {
+		if o.given(flag) {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
 		}
 	}
-	if o.Part == string(sim.OfCASPaxos) && o.given("variant") {
+	switch {
+	case o.Part != string(sim.OfCASPaxos):
+	case o.given("variant"):
 		return cli.Usagef("--variant with --part caspaxos: expected none, as it uses the registers of paxos")
+	case o.Processes > mostAcceptors:
+		return cli.Usagef("--processes %d with --part caspaxos: expected 1 to %d, the most acceptors that "+
+			"a run begins with", o.Processes, mostAcceptors)
 	}
 	return nil
 }

@@ -18,11 +18,15 @@ func printKind(w io.Writer, h hunted) error {
 	if h.Part == sim.OfBroadcast {
 		what = fmt.Sprintf("%d messages in %d instances delivered, %s", h.Delivered, h.Batches, what)
 	}
+	size := fmt.Sprintf("%d processes", h.Processes)
+	if h.Part == sim.OfCASPaxos { // Each run draws their number, and may add some.
+		size = fmt.Sprintf("up to %d acceptors at the start", h.Processes)
+	}
 	cores := float64(runtime.GOMAXPROCS(0))
 	runs, received := h.PerSecond(h.Runs), h.PerSecond(h.Received)
-	_, err := fmt.Fprintf(w, "%d runs of %s with %d processes: %s, %v\n"+
+	_, err := fmt.Fprintf(w, "%d runs of %s with %s: %s, %v\n"+
 		"speed on %.0f cores: %.0f runs/s, %.0f messages/s between processes (per core: %.0f and %.0f)\n",
-		h.Runs, h.what(), h.Processes, what, h.Time.Round(time.Millisecond),
+		h.Runs, h.what(), size, what, h.Time.Round(time.Millisecond),
 		cores, runs, received, runs/cores, received/cores)
 	return err
 }
