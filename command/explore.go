@@ -23,11 +23,13 @@ func newExploreCommand(p cli.Program) *cobra.Command {
 		Long: `Model-check a variant, within bounds. The search visits the states that a few
 processes can reach, with delayed, lost and duplicated messages. The flags
 set the bounds: how many proposals, rounds and crashes there are, and whether
-timers fire. Every safety property is checked in each state.
+timers fire. Every safety property is checked in each state. Progress is not.
 
-Without bounds, consensus gets two searches with two proposers and one round. The
-first has no crash. The second has a crash and a restart, and ends early. No
-timer fires in either.
+Without --part, consensus gets two searches with two proposers and one round. The
+first has no crash. The second has a crash and a restart, and ends early. A
+variant that changes the broadcast gets a search of that, with two senders and two
+leaders, which ends early too. A flag replaces only its own default. With both
+--crashes and --recoveries, consensus gets one search.
 
 The result is "complete", or says where the search was cut. It has the bounds,
 what they leave out, and the flags that go further. It names the parts that ran,
@@ -104,7 +106,8 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.StringVar(&o.Text.Property, "property", "", "check only this `PROPERTY`, such as CA (default all)")
 	f.StringVar(&o.Text.Without, "without", "", "switch off these reductions: a `LIST` of "+
 		strings.Join(setting.Reductions(), ","))
-	f.Uint64Var(&o.States, "max-states", 0, "maximum number of states; 0 for no limit")
+	f.Uint64Var(&o.States, "max-states", 0, "maximum number of states of each search; 0 for no limit, "+
+		"which is the default of those that do not end early")
 	f.IntVar(&o.Depth, "max-depth", 0, "maximum number of steps from the beginning; 0 for no limit")
 	f.Uint64Var(&o.Memory, "max-memory", explorecmd.DefaultMemory()>>20,
 		"maximum memory, in `MB`; 0 for no limit")
@@ -126,7 +129,8 @@ func addExploreBroadcastFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.IntVar(&o.Together, "together", 0,
 		"with --part broadcast: number of messages in one broadcast; 0 for one")
 	f.IntVar(&o.Handed, "handed", 0,
-		"with --part broadcast: `ID` of a process that also broadcasts the messages of p1; 0 for none")
+		"with --part broadcast: `ID` of a process that also broadcasts the messages of p1, "+
+			"which must be one, or all --together; 0 for none")
 	f.StringVar(&o.Text.Elections, "elections", "",
 		"with --part broadcast: how often each process sees a new leader, a `LIST` such as 1,1")
 	f.StringVar(&o.Text.Reads, "reads", "",

@@ -9,48 +9,128 @@ import (
 	"paxon/explore/setting"
 )
 
-// bounds has a line with the bounds of a search, and one with what they leave out. An omission names the
-// flags that go further, if there are any.
-func (o *Options) bounds(c explore.Config) string {
-	m := c.Model
-	has, lacks := []string{count(m.Processes, "process", "processes")}, []string(nil)
-	bound := func(words, omitted, flags string, args ...any) {
-		has, lacks = append(has, words), append(lacks, omitted+" ("+fmt.Sprintf(flags, args...)+")")
-	}
+// extent collects the words for what a search has, and for what it lacks.
+type extent struct{ has, lacks []string }
+
+// bound adds a bound, what it leaves out, and the flags that go further.
+func (e *extent) bound(words, omitted, flags string, args ...any) {
+	e.has = append(e.has, words)
+	e.lacks = append(e.lacks, omitted+" ("+fmt.Sprintf(flags, args...)+")")
+}
+
+// bounds has a line with what the model of a search allows, and one with what that leaves out. An omission
+// names the flags that go further, if this search takes any.
+func (o *Options) bounds() string {
+	e := extent{has: []string{count(o.config.Model.Processes, "process", "processes")}}
 	switch {
 	case o.Liar > 0:
-		bound("1 liar, views "+setting.Numbers(o.Views), "more views", "--views")
+		e.bound("1 liar, views "+setting.Numbers(o.Views), "more views", "--views")
 	case o.Part == setting.CASPaxos:
-		bound(fmt.Sprintf("the requests %q, %s", o.Changes, count(o.Waits, "retry", "retries")),
+		e.bound(fmt.Sprintf("the requests %q, %s", o.Changes, count(o.Waits, "retry", "retries")),
 			"more requests and retries", "--changes, --waits %d", o.Waits+1)
 	case o.Part == setting.Machine:
-		bound("the scene "+o.Scene+" with a "+o.Machine+" machine", "other scenes", "--scene, --machine")
+		e.bound("the scene "+o.Scene+" with a "+o.Machine+" machine", "other scenes", "--scene, --machine")
 	case o.Part == setting.Broadcast:
-		bound(count(sum(o.Broadcasts), "message", "messages")+", "+
-			count(sum(o.Elections), "election", "elections"), "more of these", "--broadcasts, --elections")
+		o.boundBroadcasts(&e)
 	default:
-		bound(count(len(o.Rounds), "proposer", "proposers"), "more proposers", "--proposers")
+		o.boundProposers(&e)
 	}
-	if o.Part != setting.Machine && len(o.Rounds) > 0 {
-		rounds := slices.Max(o.Rounds)
-		bound(count(rounds, "round", "rounds"), "more rounds", "--rounds %d", rounds+1)
-		bound(count(o.Instances, "instance", "instances"), "more instances", "--instances %d", o.Instances+1)
+	if len(o.Rounds) > 0 {
+		e.bound(count(o.Instances, "instance", "instances"), "more instances", "--instances %d", o.Instances+1)
 	}
-	bound(count(m.Crashes, "crash", "crashes")+", "+count(m.Recoveries, "restart", "restarts"),
-		"more crashes", "--crashes %d --recoveries %d", m.Crashes+1, m.Recoveries+1)
-	switch {
-	case !m.Timers:
-		bound("no timer", "timers", "--timers")
-	case m.Fires > 0:
-		has = append(has, count(m.Fires, "timer", "timers"))
-	default:
-		has = append(has, "timers at any time")
-	}
-	lacks = append(lacks, o.assumed(c.Reductions)...)
+	o.boundFaults(&e)
+	o.boundTimers(&e)
+	e.lacks = append(e.lacks, o.assumed(o.config.Reductions)...)
 	if o.result.Cut != "" {
-		lacks = append(lacks, "the states beyond the cut (--max-states, --max-depth, --max-memory)")
+		e.lacks = append(e.lacks, "the states beyond the cut (--max-states, --max-depth, --max-memory)")
 	}
-	return fmt.Sprintf("  bounds: %s\n  left out: %s\n", strings.Join(has, ", "), wrap(lacks))
+	return fmt.Sprintf("  bounds: %s\n  left out: %s\n", strings.Join(e.has, ", "), wrap(e.lacks))
+}
+
+func (o *Options) boundBroadcasts(e *extent) {
+	e.bound(count(sum(o.Broadcasts), "message", "messages")+", "+
+		count(sum(o.Elections), "election", "elections"), "more of these", "--broadcasts, --elections")
+	if n := sum(o.Beats); n > 0 {
+		e.has = append(e.has, count(n, "heartbeat", "heartbeats"))
+	}
+	if n := sum(o.Reads); n > 0 {
+		e.has = append(e.has, count(n, "read", "reads"))
+	}
+	if o.Edit != "" {
+		e.has = append(e.has, fmt.Sprintf("the edit %q", o.Edit))
+	}
+	e.bound(count(o.Rounds[0], "round", "rounds"), "more rounds", "--rounds %d", o.Rounds[0]+1)
+}
+
+func (o *Options) boundProposers(e *extent) {
+	proposing, most := o.proposing(), slices.Max(o.Rounds)
+	proposers, rounds := count(len(proposing), "proposer", "proposers"), count(most, "round", "rounds")
+	if !strings.Contains(o.Text.Rounds, ",") {
+		e.bound(proposers, "more proposers", "--proposers")
+		e.bound(rounds, "more rounds", "--rounds %d", most+1)
+		return
+	}
+	if len(slices.Compact(slices.Clone(proposing))) > 1 {
+		rounds = "rounds " + setting.Numbers(proposing)
+	}
+	e.bound(proposers+", "+rounds, "more of these", "--rounds")
+}
+
+// faults is how many crashes and restarts a run can have, and how many different processes can crash.
+type faults struct{ crashes, restarts, crashing int }
+
+func (o *Options) faults() faults {
+	m := o.config.Model
+	if o.Liar > 0 { // A correct process restarts at once.
+		return faults{m.Crashes, m.Crashes, m.Processes - 1}
+	}
+	f := faults{crashing: m.Processes}
+	if m.Fragile != nil {
+		f.crashing = len(m.Fragile)
+	}
+	if m.Crashing >= 0 {
+		f.crashing = min(f.crashing, m.Crashing)
+	}
+	if f.crashing > 0 {
+		f.crashes = min(m.Crashes, f.crashing+m.Recoveries)
+		f.restarts = min(m.Recoveries, f.crashes)
+	}
+	return f
+}
+
+func (o *Options) boundFaults(e *extent) {
+	f := o.faults()
+	words := count(f.crashes, "crash", "crashes")
+	if f.crashes > f.crashing {
+		words += " of " + count(f.crashing, "process", "processes")
+	}
+	words += ", " + count(f.restarts, "restart", "restarts")
+	v, is := o.variant()
+	recovers := v.Recovers || !is
+	switch {
+	case o.Handed > 0:
+		e.bound(words, "crashes", "none with --handed")
+	case f.crashing == 0 || !recovers && f.crashes == f.crashing:
+		e.bound(words, "more crashes", "this search of %s allows none", o.Variant)
+	case !recovers:
+		e.bound(words, "more crashes", "--crashes %d", f.crashes+1)
+	default:
+		e.bound(words, "more crashes", "--crashes %d --recoveries %d", f.crashes+1, f.restarts+1)
+	}
+}
+
+func (o *Options) boundTimers(e *extent) {
+	switch m := o.config.Model; {
+	case o.Part == setting.Machine: // Its scene lets the time pass.
+	case m.Fires > 0:
+		e.has = append(e.has, count(m.Fires, "timer", "timers"))
+	case m.Timers:
+		e.has = append(e.has, "timers at any time")
+	case o.Liar > 0 || o.Part == setting.CASPaxos: // Views and retries stand for their timers.
+		e.has = append(e.has, "no timer")
+	default:
+		e.bound("no timer", "timers", "--timers")
+	}
 }
 
 // assumed is what a search leaves out within its bounds. docs/verification.md has the whole list.

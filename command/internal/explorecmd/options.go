@@ -11,6 +11,7 @@ import (
 	"paxon/explore"
 	"paxon/explore/setting"
 	"paxon/internal/scope"
+	"paxon/process"
 	"paxon/sim"
 	"paxon/sim/replay"
 )
@@ -32,8 +33,9 @@ type Options struct {
 	// Given names the flags that the command line has, in alphabetical order.
 	Given []string
 
-	contends bool           // The bounds are those of contend.
-	crashes  bool           // They are those of withCrash.
+	contends bool           // Some bounds are those of contend.
+	crashes  bool           // Some are those of withCrash.
+	config   explore.Config // Once plan has made it.
 	result   explore.Result // Once the search has ended.
 }
 
@@ -46,8 +48,10 @@ type Text struct {
 
 func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag) }
 
-// plan checks the flags, and gives the search that they ask for.
-func (o *Options) plan() (explore.Config, error) {
+func (o *Options) givenAny(flags ...string) bool { return slices.ContainsFunc(flags, o.given) }
+
+// plan checks the flags, and makes the search that they ask for.
+func (o *Options) plan() error {
 	err := o.read()
 	var c explore.Config
 	if err == nil {
@@ -56,28 +60,58 @@ func (o *Options) plan() (explore.Config, error) {
 	if err == nil {
 		c, err = o.Config()
 	}
+	if err == nil {
+		err = o.checkUse()
+	}
 	switch {
 	case err != nil:
-		return c, &cli.UsageError{Err: err}
+		return &cli.UsageError{Err: err}
 	case o.Workers < 1:
-		return c, cli.Usagef("--workers %d: expected at least 1", o.Workers)
+		return cli.Usagef("--workers %d: expected at least 1", o.Workers)
 	case o.Depth < 0:
-		return c, cli.Usagef("--max-depth %d: expected at least 0", o.Depth)
+		return cli.Usagef("--max-depth %d: expected at least 0", o.Depth)
 	case o.Trace != "":
-		return c, cli.Usagef("--trace: expected --schedule with it; " +
+		return cli.Usagef("--trace: expected --schedule with it; " +
 			"what a search finds leaves its trace in a folder")
 	case o.Out != "" && violation.Missing(o.Out) != nil:
-		return c, cli.Usagef("--out: %w", violation.Missing(o.Out))
+		return cli.Usagef("--out: %w", violation.Missing(o.Out))
 	}
 	if o.contends { // Not every variant can make the other marks within these bounds.
 		c.Model.Sometimes = c.Model.Sometimes[:1]
 	}
-	if o.crashes { // The search without a crash has demanded the marks.
+	if o.crashes { // The search before this one has demanded the marks.
 		c.Model.Sometimes = nil
 	}
 	c.States, c.Depth, c.Bytes = o.States, o.Depth, o.Memory<<20
 	c.Workers, c.Twins = o.Workers, o.Twins
-	return c, nil
+	o.config = c
+	return nil
+}
+
+// checkUse refuses the flags that a valid setting has no use for. Package setting lets them pass, because
+// saved schedules may have their values.
+func (o *Options) checkUse() error {
+	switch {
+	case o.Part == setting.CASPaxos && o.Instances != 1:
+		return fmt.Errorf("--instances %d with --part caspaxos: expected 1, because --changes are for one key",
+			o.Instances)
+	case o.Recoveries > 0 && o.Crashes == 0:
+		return fmt.Errorf("--recoveries %d without a crash: expected --crashes 1 or more", o.Recoveries)
+	case !o.given("proposers"):
+		return nil
+	case o.Liar > 0 || o.Part != setting.Register && o.Part != setting.Consensus:
+		return fmt.Errorf("--proposers with part %s of %s: it is for registers and consensus without a liar",
+			o.Part, o.Variant)
+	case len(o.proposing()) > 0 && len(o.proposing()) != o.Proposers:
+		return fmt.Errorf("--proposers %d with --rounds %s, which has %s: expected one number of rounds, "+
+			"or the list alone", o.Proposers, o.Text.Rounds, count(len(o.proposing()), "proposer", "proposers"))
+	}
+	return nil
+}
+
+// proposing is the rounds of the processes that have any.
+func (o *Options) proposing() []int {
+	return slices.DeleteFunc(slices.Clone(o.Rounds), func(rounds int) bool { return rounds == 0 })
 }
 
 // checkNumber refuses a number of processes that the variant does not take. Others are for Config to refuse.
@@ -113,7 +147,9 @@ func (o *Options) read() (err error) {
 			return fmt.Errorf("--%s: %w", l.flag, err)
 		}
 	}
-	if o.Proposers < 1 || o.Proposers > o.Processes {
+	if !o.given("proposers") {
+		o.Proposers = min(o.Proposers, max(1, o.Processes))
+	} else if o.Proposers < 1 || o.Proposers > o.Processes {
 		return fmt.Errorf("--proposers %d: expected 1 to %d", o.Proposers, o.Processes)
 	}
 	if o.Suspicions < 0 {
@@ -133,7 +169,7 @@ func (o *Options) read() (err error) {
 	return err
 }
 
-// fillIn gives the setting defaults that depend on the part.
+// fillIn gives the setting defaults that depend on the part. A default fills only a flag that is absent.
 func (o *Options) fillIn() {
 	if (o.Part == setting.CASPaxos || o.Part == setting.Machine) && !o.given("variant") {
 		o.Variant = "paxos"
@@ -144,18 +180,13 @@ func (o *Options) fillIn() {
 	}
 	switch o.Part {
 	case setting.CASPaxos:
-		o.Rounds, o.Changes = nil, cmp.Or(o.Changes, "append;cas")
+		o.Changes = cmp.Or(o.Changes, "append;cas")
+		o.fillInList("rounds", &o.Rounds)
 	case setting.Machine:
 		o.Scene, o.Machine = cmp.Or(o.Scene, "fetch"), cmp.Or(o.Machine, setting.Machines()[0])
-		if !o.given("rounds") {
-			o.Rounds = nil
-		}
+		o.fillInList("rounds", &o.Rounds)
 	case setting.Broadcast:
-		if o.Edit != "" {
-			o.fillInEdit()
-		} else if o.Text.Broadcasts == "" {
-			o.Broadcasts, o.Elections = []int{1}, []int{1}
-		}
+		o.fillInBroadcast()
 	case setting.Register, setting.Consensus:
 		if len(o.Rounds) == 1 {
 			o.Rounds = slices.Repeat(o.Rounds, o.Proposers)
@@ -163,16 +194,32 @@ func (o *Options) fillIn() {
 	}
 }
 
+// fillInList gives a list its default, unless the command line has its flag.
+func (o *Options) fillInList(flag string, list *[]int, numbers ...int) {
+	if !o.given(flag) {
+		*list = numbers
+	}
+}
+
 // fillInLiar gives a search of a Byzantine variant two views, of which the liar leads the first.
 func (o *Options) fillInLiar() {
-	if !o.given("rounds") && !o.given("proposers") {
-		o.Rounds = nil
-	}
+	o.fillInList("rounds", &o.Rounds)
+	o.fillInList("views", &o.Views, 1, 2)
 	if !o.given("liar") {
 		o.Liar = 1
 	}
-	if !o.given("views") {
-		o.Views = []int{1, 2}
+}
+
+// fillInBroadcast gives a search of the broadcast one message and one leader, or else what its kind needs.
+func (o *Options) fillInBroadcast() {
+	switch {
+	case o.Edit != "":
+		o.fillInEdit()
+	case o.contends:
+		o.contend()
+	default:
+		o.fillInList("broadcasts", &o.Broadcasts, 1)
+		o.fillInList("elections", &o.Elections, 1)
 	}
 }
 
@@ -185,10 +232,25 @@ func (o *Options) fillInEdit() {
 	if !o.given("instances") {
 		o.Instances = max(o.Window, 1) + 1
 	}
-	if !o.given("broadcasts") {
-		o.Broadcasts = []int{0, 1}
+	o.fillInList("broadcasts", &o.Broadcasts, 0, 1)
+	o.fillInList("elections", &o.Elections, 0, 1)
+}
+
+// contend gives a search of the broadcast two messages to order, and two leaders. Few such searches are
+// complete.
+func (o *Options) contend() {
+	const states = 500_000
+	v, _ := o.variant()
+	electors := 2
+	for electors < o.Processes && !v.Roles.Proposes(process.ID(electors)) {
+		electors++
 	}
-	if !o.given("elections") {
-		o.Elections = []int{0, 1}
+	o.fillInList("broadcasts", &o.Broadcasts, 1, 1)
+	o.fillInList("elections", &o.Elections, slices.Repeat([]int{1}, electors)...)
+	if !o.given("instances") {
+		o.Instances = 2
+	}
+	if !o.given("max-states") {
+		o.States = states
 	}
 }

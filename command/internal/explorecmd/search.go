@@ -27,6 +27,9 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 		}
 		return verdict.Print(ctx, out, err)
 	}
+	if err := o.checkTable(); err != nil {
+		return err
+	}
 	searches, err := o.searches()
 	if err != nil {
 		return err
@@ -50,10 +53,7 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 
 // run does one search, or those of the table.
 func (o *Options) run(ctx context.Context, out, notes io.Writer) error {
-	config, err := o.plan()
-	if err != nil {
-		return err
-	}
+	config := o.config
 	if config.Bytes > 0 {
 		before := debug.SetMemoryLimit(int64(min(config.Bytes/8*7, 1<<62)))
 		defer debug.SetMemoryLimit(before)
@@ -78,7 +78,7 @@ func (o *Options) run(ctx context.Context, out, notes io.Writer) error {
 		return err
 	}
 	if r.Violation == nil {
-		if _, err := fmt.Fprint(out, o.bounds(config)); err != nil {
+		if _, err := fmt.Fprint(out, o.bounds()); err != nil {
 			return err
 		}
 	}

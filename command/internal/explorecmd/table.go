@@ -5,11 +5,24 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
+	"paxon/command/internal/cli"
 	"paxon/explore"
 	"paxon/explore/setting"
 )
+
+// checkTable refuses bounds beside --table.
+func (o *Options) checkTable() error {
+	for _, flag := range o.Given {
+		if o.Table && !slices.Contains([]string{"table", "part", "workers", "max-memory"}, flag) {
+			return cli.Usagef("--table with --%s: expected only --part, --workers and --max-memory, "+
+				"because each row has its own bounds", flag)
+		}
+	}
+	return nil
+}
 
 // searchTable repeats the searches of docs/explore.md, of one part if it is named, and prints them as
 // Markdown. The error says which numbers differ. CI never compares those of a large row, so they get a note.
