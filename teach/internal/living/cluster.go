@@ -38,12 +38,15 @@ func options() seasons.Options {
 type cluster struct {
 	protocol
 	world   *sim.World
-	now     time.Duration // The world has had all events up to here.
-	flights []flight      // The oldest first.
-	sent    int           // Flights so far.
-	stands  [servers]stand
-	office  stand                           // The highest one that was won.
+	now     time.Duration                   // The world has had all events up to here.
+	flights []flight                        // The oldest first.
+	sent    int                             // Flights so far.
 	heard   [servers][servers]time.Duration // When the last heartbeat arrives, by receiver and sender.
+
+	stands  [servers]stand
+	office  stand    // The last one that was won while no higher one was under way.
+	lastWon uint64   // The highest ballot that was won.
+	ends    []logEnd // Of Raft's logs, by server. They are read when needed, and kept until the next tend.
 
 	snapshot *tob.Clients // As of the slot before those of chosen.
 	chosen   []entry      // At most kept.
@@ -59,14 +62,6 @@ type flight struct {
 	key      int
 	from, to process.ID
 	sent     time.Duration
-}
-
-// stand is the last ballot that an incarnation has begun.
-type stand struct {
-	ballot uint64
-	won    bool
-	by     process.ID
-	epoch  process.Incarnation
 }
 
 type entry struct {
@@ -105,20 +100,6 @@ func newCluster(p protocol) *cluster {
 		c.pass(fsync)
 	}
 	return c
-}
-
-// loyal makes Ω prefer the last winner until that restarts. Plain Ω ranks by restarts and numbers. It would
-// depose a healthy leader for a server that has returned later, or has lost the election. The winner
-// also stays fit while it learns what the others have decided earlier.
-func (c *cluster) loyal(self process.ID, hooks omega.Hooks) omega.Hooks {
-	roster, trails := hooks.Roster, hooks.Trails
-	hooks.Trails = func(p process.ID) bool { return c.stands[self-1] != c.office && trails(p) }
-	hooks.Roster = func() omega.Roster {
-		r := roster()
-		r.Preferred, r.PreferredEpoch = c.office.by, c.office.epoch
-		return r
-	}
-	return hooks
 }
 
 // pass lets some time pass.
@@ -162,6 +143,7 @@ func (c *cluster) trusted(p process.ID) process.ID {
 // tend does the work of the client and of the servers' applications, again and again.
 func (c *cluster) tend() {
 	c.world.At(fsync, c.tend)
+	c.ends = nil
 	for _, p := range c.world.All() {
 		c.world.Call(p, func() {
 			if t := c.process(p).TOB(); t.Next() < c.snapshot.Next() {
@@ -224,13 +206,7 @@ func (c *cluster) Message(from, to process.ID, packet retransmit.Packet) []time.
 		c.heard[to-1][from-1] = c.world.Now() + delay
 	}
 	m := read(packet.Body)
-	if s := &c.stands[from-1]; m.ballot > 0 && m.ballot >= s.ballot {
-		won := m.kind != asks || s.won && m.ballot == s.ballot
-		*s = stand{m.ballot, won, from, c.world.Host(from).Incarnation()}
-		if won && m.ballot > c.office.ballot {
-			c.office = *s
-		}
-	}
+	c.noteBallot(from, m)
 	if m.kind != "" {
 		c.draw(from, to, m)
 	}

@@ -7,6 +7,7 @@
 // virtual time is slow enough to watch, so the page lets it pass as real time does.
 //
 //	cluster.go    the servers, their links and disks, and the client
+//	office.go     who has won an election, and whom Ω may choose
 //	protocol.go   the two protocols, with their words
 //	scene.go      what the page draws
 package living

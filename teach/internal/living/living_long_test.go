@@ -5,6 +5,7 @@ package living
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -89,6 +90,38 @@ func TestALeaderAtWorkStays(t *testing.T) {
 		}
 		look(200)
 		require.Len(t, leaders, 2, "seed %d", seed)
+	}
+}
+
+// TestRecoveryFromRandomTaps crashes a majority, the leader first, or taps anywhere. It then restarts enough.
+func TestRecoveryFromRandomTaps(t *testing.T) {
+	for seed := range uint64(60) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var taps []tapAfter
+		var down []int
+		tap := func(server int) {
+			pauses := []int{0, 5, 10, 10, 20, 50, 100, 200}
+			taps = append(taps, tapAfter{pauses[random.IntN(len(pauses))] + random.IntN(8), server})
+			if n := slices.Index(down, server); n >= 0 {
+				down = slices.Delete(down, n, n+1)
+			} else {
+				down = append(down, server)
+			}
+		}
+		if seed%3 == 0 {
+			for range 4 + random.IntN(10) {
+				tap(1 + random.IntN(servers))
+			}
+		} else {
+			tap(1)
+			for _, n := range random.Perm(servers - 1)[random.IntN(3):] {
+				tap(n + 2)
+			}
+		}
+		for stay := random.IntN(3); len(down) > stay; {
+			tap(down[random.IntN(len(down))])
+		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { requireRecovery(t, taps) })
 	}
 }
 
