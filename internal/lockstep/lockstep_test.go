@@ -3,6 +3,7 @@ package lockstep
 import (
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -96,11 +97,21 @@ func TestWrongAnswers(t *testing.T) {
 		`{"step":1,"send":[{"to":1}]}`:      "expected a JSON object",
 		`{"step":1,"send":[{"to":0}]}`:      "expected 1 to 3",
 		`{"step":1,"timers":[{"after":1}]}`: "without a name",
-		`{"step":1,"store":[{"a":NaN}]}`:    "one line of JSON",
+		`{"step":1,"store":[{"a":NaN}]}`:    "invalid JSON",
+		`{'step': 1}`:                       "standard output",
+		`got {"step":1}`:                    "standard output",
 	} {
 		_, err := ParseAnswer([]byte(line), 1, 3)
 		assert.ErrorContains(t, err, want, line)
 	}
+}
+
+func TestInvalidJSONIsShownWhereItFails(t *testing.T) {
+	long := strings.Repeat("x", 200)
+	line := `{"step":1,"store":[{"a":"` + long + `","ballot":-Infinity,"b":"` + long + `"}]}`
+	_, err := ParseAnswer([]byte(line), 1, 3)
+	require.ErrorContains(t, err, `ballot\":-Infinity`)
+	assert.NotContains(t, err.Error(), "prints")
 }
 
 func FuzzAnswer(f *testing.F) {

@@ -78,7 +78,11 @@ func ParseAnswer(line []byte, step, processes int) (Answer, error) {
 	decoder.DisallowUnknownFields()
 	err := decoder.Decode(&a)
 	wrong, mistyped := errors.AsType[*json.UnmarshalTypeError](err)
+	syntax, malformed := errors.AsType[*json.SyntaxError](err)
 	switch {
+	case malformed && bytes.HasPrefix(line, []byte("{")) && bytes.Contains(line, []byte(`"step"`)):
+		return Answer{}, fmt.Errorf("answers with invalid JSON near %q (%w): expected one line of JSON, "+
+			"which has no Infinity or NaN", around(line, int(syntax.Offset)), syntax)
 	case a.Step != step || decoder.InputOffset() < int64(len(line)):
 		return Answer{}, fmt.Errorf("prints %.80q to its standard output: expected only the answer to "+
 			"step %d, as one line of JSON. Write other text with `log`", line, step)
@@ -94,6 +98,13 @@ func ParseAnswer(line []byte, step, processes int) (Answer, error) {
 		return Answer{}, err
 	}
 	return a, nil
+}
+
+// around is the part of a line on both sides of an offset.
+func around(line []byte, offset int) []byte {
+	const reach = 30
+	end := min(offset+reach, len(line))
+	return line[max(0, end-2*reach):end]
 }
 
 func (a Answer) check(processes int) error {

@@ -55,8 +55,8 @@ class Process:
         self.__add("log", " ".join(map(str, things)))
 
     def __add(self, key, item):
-        # The item becomes text now, so a later change of it has no effect.
-        self.__answer.setdefault(key, []).append(json.dumps(item))
+        # The item becomes text now, so a later change of it has no effect. JSON has no inf or nan.
+        self.__answer.setdefault(key, []).append(json.dumps(item, allow_nan=False))
 
     def run(self):
         """Answers events until the input ends."""
