@@ -100,6 +100,18 @@ func TestRealProcessesAreJudged(t *testing.T) {
 	}
 }
 
+func TestOnlyACheckRepeatsRuns(t *testing.T) {
+	const read = "        for r in records:\n"
+	const varies = "        self.set_timer(str(__import__('os').getpid()), None)\n"
+	e := examOf(t, "raft.py", strings.Replace(testdata(t, "raft.py"), read, varies+read, 1))
+	e.Stage, e.Runs = calm, 1
+	_, said := judged(t, e)
+	assert.Contains(t, said, "not deterministic")
+	e.Grade = true
+	r, _ := judged(t, e)
+	assert.True(t, r.Verdict.Passed)
+}
+
 func TestMisconduct(t *testing.T) {
 	const node = "import os, subprocess, sys, time\nfrom kit import Process\nclass Node(Process):\n" +
 		"    def on_start(self, records):\n        %s\n" +
@@ -114,6 +126,7 @@ func TestMisconduct(t *testing.T) {
 			"self.now > 0 and 1/0 or self.set_timer('t', 5)", "Event 1,", "exit status 1",
 			`"node.py", line 5`, "ZeroDiv",
 		},
+		{"self.send(1, {'ballot': float('-inf')})", "Out of range float", `"node.py", line 5`},
 		{"time.sleep(3600)", "hangs", "line 5 in on_start"},
 		{"while 1: sys.stdout.write('x' * 999)", "floods its standard output"},
 		{"while 1: sys.stderr.write('noise\\n' * 999)", "floods its standard error", "noise"},
