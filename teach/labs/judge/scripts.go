@@ -15,6 +15,15 @@ func commits(demand, fault string, p process.ID) scenario {
 	}
 }
 
+// wholeBallot demands of an acceptor what Paxos needs to decide: it accepts the ballot that it has promised.
+func wholeBallot() scenario {
+	return scenario{
+		"p1 reads in round 1; until p1 has read; p1 writes X in round 1; until p1 has written; " +
+			"p1 reads in round 2; until p1 has read",
+		works, "p1 has read X",
+	}
+}
+
 // crashScenarios let each process operate after the crash of each other one.
 func crashScenarios(processes int) (all []scenario) {
 	for down := range process.ID(processes) {

@@ -55,6 +55,17 @@ func missedWith(traits ...string) []string {
 	return propertiesOf(missedStages(kit.Durable(acceptorWith(traits...))))
 }
 
+// Paxos never decides with the first acceptor. It does with the second, although the task asks for more.
+func TestAnAcceptorThatDecidesIsAhead(t *testing.T) {
+	for mistake, want := range map[string]int{"promised WRITE refused": 0, "only a promised WRITE": 85} {
+		points := 0
+		for _, m := range Lab2(acceptorWith(mistake)).Judge(Options{Grade: true}).Marks(2) {
+			points += m.Points
+		}
+		assert.Equal(t, want, points, mistake)
+	}
+}
+
 // A stage counts also if no suite fails, and the page can play its mistake.
 func TestAMissedStageHasAVerdict(t *testing.T) {
 	for mistake, text := range map[string]string{
@@ -149,6 +160,10 @@ func (a *acceptor) OnRead(from process.ID, k register.Round) {
 
 func (a *acceptor) OnWrite(from process.ID, k register.Round, v register.Value) {
 	a.sender = from
+	if a.has("promised WRITE refused") && k == a.Read || a.has("only a promised WRITE") && k != a.Read {
+		a.net.NackWrite(from, k, a.Read)
+		return
+	}
 	if k.Less(a.Read) && !a.has("lower WRITE accepted") {
 		if !a.has("silent refusal") {
 			a.net.NackWrite(from, k, a.Read)

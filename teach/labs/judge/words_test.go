@@ -19,7 +19,11 @@ import (
 const ownText = "a copy of *READ in this round"
 
 // panicky is an acceptor that logs a student's text, and panics with it.
-type panicky struct{ kit.Copy }
+type panicky struct{ net kit.Net }
+
+func (p panicky) OnRead(from process.ID, k register.Round) {
+	p.net.AckRead(from, k, register.Round{}, nil)
+}
 
 func (panicky) OnWrite(process.ID, register.Round, register.Value) {
 	kit.Log(ownText)
@@ -27,7 +31,7 @@ func (panicky) OnWrite(process.ID, register.Round, register.Value) {
 }
 
 func TestAStudentsTextStays(t *testing.T) {
-	exam := judge.Lab1(func(kit.Net) panicky { return panicky{} })
+	exam := judge.Lab1(func(net kit.Net) panicky { return panicky{net} })
 	r := exam.Judge(judge.Options{})
 	assert.Contains(t, r.Verdict.Output, "panic: "+ownText)
 	assert.Contains(t, r.Verdict.Output, "p1: "+ownText)
