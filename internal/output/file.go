@@ -108,7 +108,7 @@ func (f *File) fill(c Content) error {
 	return f.finish()
 }
 
-// File is a file that is being written. It ends by Keep or Discard.
+// File is a file that is being written. It ends by Keep, SetAside or Discard.
 type File struct {
 	name      string // As the user gave it, for errors.
 	target    string // The name that is no symbolic link.
@@ -190,6 +190,17 @@ func (f *File) Keep() error {
 		return err
 	}
 	return f.place()
+}
+
+// SetAside keeps a file that cannot be completed, under a new and visible name beside its own. It returns that
+// name, which is empty for a stream.
+func (f *File) SetAside() (name string, err error) {
+	if f.temp != "" {
+		dir, base := filepath.Split(f.temp)
+		name = dir + strings.TrimLeft(base, ".")
+		f.target = name
+	}
+	return name, f.Keep()
 }
 
 // finish makes the content durable, and closes the file.

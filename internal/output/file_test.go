@@ -183,3 +183,16 @@ func TestOU5AFileThatCannotBeReplaced(t *testing.T) {
 		})
 	}
 }
+
+func TestAFileThatIsSetAsideLeavesTheOlderOne(t *testing.T) {
+	dir := t.TempDir()
+	name := filepath.Join(dir, "a.csv")
+	write(t, name, "old")
+	f := begin(t, name, "half")
+	aside, err := f.SetAside()
+	require.NoError(t, err)
+	f.Discard()
+	require.Equal(t, "old", read(t, name))
+	require.Equal(t, "half", read(t, aside))
+	require.True(t, strings.HasPrefix(aside, name+"-"), aside)
+}
