@@ -5,9 +5,11 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"text/tabwriter"
+	"unicode"
 
 	"paxon/command/internal/cli"
 	"paxon/internal/text"
@@ -21,7 +23,8 @@ import (
 const goalFile = "goal.txt"
 
 // Goals prints the goal of each learner in lab 6.
-func Goals(key string, learners []string, out io.Writer) error {
+func Goals(key string, roster []string, out io.Writer) error {
+	learners := slices.DeleteFunc(slices.Clone(roster), func(name string) bool { return visible(name) == "" })
 	switch {
 	case key == "":
 		return cli.Usagef("no --key: expected the secret text that you will grade with")
@@ -30,12 +33,36 @@ func Goals(key string, learners []string, out io.Writer) error {
 	}
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, name := range learners {
-		goal := labs.GoalOf(key, learnerOf(name))
+		name = visible(name)
+		if err := checkLearner(name); err != nil {
+			return err
+		}
+		goal := labs.GoalOf(key, visible(learnerOf(name)))
 		if _, err := fmt.Fprintf(table, "%s\t%v\t%s\n", text.OneLine(name), goal, goal.Task()); err != nil {
 			return err
 		}
 	}
 	return table.Flush()
+}
+
+// visible removes what nobody sees around a name, such as a spreadsheet's byte order mark or carriage return.
+func visible(name string) string {
+	return strings.TrimFunc(name, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
+}
+
+// csvSyntax finds the quotes and separators of a CSV file. "Lovelace, Ada" has none.
+var csvSyntax = regexp.MustCompile(`^"|"$|[,;](\S|$)`)
+
+// checkLearner refuses a name that no submission is likely to have. Its goal would earn no points.
+func checkLearner(name string) error {
+	if text.IsPlain(name) && !csvSyntax.MatchString(name) {
+		return nil
+	}
+	if _, err := os.Lstat(name); err == nil {
+		return nil
+	}
+	return cli.Usagef("the student %.60q: expected the name of a submission; save the roster as UTF-8, "+
+		"with one column and no quotes, or name an existing folder", name)
 }
 
 // learnerOf is the learner of a submission: ada for ada, ada.txt, ada.zip and ada/link.txt.
@@ -56,17 +83,27 @@ func learnerOf(path string) string {
 // gradeOwnGoal judges lab 6 by the goal of a learner. A course system's student, such as ada_12, may have got
 // the goal under another name, so another goal is no reason for a zero.
 func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, err error) {
-	names := []string{learner, student}
+	names := []string{learner}
+	if student != "" {
+		names = append(names, student)
+	}
 	if at := strings.LastIndex(student, "_"); at >= 0 {
 		names = append(names, student[:at], student[at+1:])
 	}
 	for _, name := range names {
-		r = judge.Lab6(judge.Options{}, labs.GoalOf(key, name), s.schedule)
-		if r.Verdict.Passed || student == "" {
-			return r, nil
+		// A goal that was handed out for a name with invisible characters counts for a folder that has them.
+		for _, spelling := range slices.Compact([]string{name, visible(name)}) {
+			r = judge.Lab6(judge.Options{}, labs.GoalOf(key, spelling), s.schedule)
+			if r.Verdict.Passed {
+				return r, nil
+			}
 		}
 	}
-	if r = judge.Lab6(judge.Options{}, labs.Goal{}, s.schedule); !r.Verdict.Passed {
+	if student == "" {
+		return r, nil
+	}
+	r = judge.Lab6(judge.Options{}, labs.Goal{}, s.schedule)
+	if !r.Verdict.Passed {
 		return r, nil
 	}
 	return judge.Result{}, fmt.Errorf("its two decisions are the goal of none of the names %q: expected the "+
