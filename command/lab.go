@@ -151,6 +151,7 @@ func newLabGradeCommand() *cobra.Command {
 property. A submission is a folder, a zip file or a single file. The export of a
 course system may be the only argument. Of a numbered lab, only the student's
 part counts, and not its go.mod or its tests. The same key gives the same grades.
+Rows appear in order as they are finished, and an interrupted run keeps them.
 
 Exit status: 1 if a submission could not be judged. Its row then has no number,
 and its note has the reason.

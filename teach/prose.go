@@ -46,6 +46,21 @@ func fromFragment(text string) string {
 	return text
 }
 
+// SplitLinks divides a text into its links, each with the prose after it. ParseLink and Restore take each.
+func SplitLinks(text string) (links []string) {
+	text = unquoted(text)
+	end := len(text)
+	for at := end - 1; at >= 0; at-- {
+		isInitial := text[at] == 'r' || text[at] == 's'
+		if isInitial && mayPrecedeLink(text[:at]) && hasFirstKey(text[at:]) {
+			links = append(links, "#"+text[at:end])
+			end = at
+		}
+	}
+	slices.Reverse(links)
+	return links
+}
+
 // interventionsIn returns the index of the first "&do=" in a text, in any encoding, or −1.
 func interventionsIn(text string) int {
 	const longest = len("%26amp%3Bamp%3Bdo%3D")

@@ -22,6 +22,7 @@ type place struct {
 	owner  string    // The student, if its name is one of a course system.
 	author string    // The same for a Go file in it.
 	lab    *labs.Lab // What it answers, or nil.
+	other  bool      // That answer is one to another lab or story than the graded one.
 	err    error     // Why it cannot be read.
 	inside []*place  // Its entries, if it is no answer.
 }
@@ -34,6 +35,7 @@ type explorer struct {
 	dir        string // For unpacked archives.
 	left, each size   // What all archives may still take, and what a student's may take.
 	link       *regexp.Regexp
+	subject    subject
 }
 
 func newExplorer(dir string) *explorer {
@@ -98,6 +100,7 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
 		if !strings.EqualFold(filepath.Ext(path), ".zip") {
 			p.lab, p.err = e.fileLab(path)
+			p.other = e.isOther(p)
 			return p
 		}
 		if archives++; archives > mostArchives {
@@ -119,6 +122,10 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 	// The files of several students are no package.
 	if p.err = cmp.Or(err, ctx.Err()); p.err == nil && (p.author == "" || len(owners) <= 2) {
 		p.lab, p.err = folderLab(p.path)
+		p.other = e.isOther(p)
+	}
+	if p.other && p.lab.Link != "" { // The answer may lie beside that link.txt.
+		p.lab, p.other = nil, false
 	}
 	for _, entry := range entries {
 		name, path := filepath.Join(name, entry.Name()), filepath.Join(p.path, entry.Name())
@@ -133,6 +140,10 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 		}
 	}
 	return p
+}
+
+func (e *explorer) isOther(p *place) bool {
+	return p.lab != nil && !e.subject.hasAnswer(*p.lab, p.path)
 }
 
 func (e *explorer) unpack(ctx context.Context, p *place, most size) error {
@@ -200,6 +211,14 @@ func (p *place) holds() bool {
 	return p.lab != nil || p.err != nil || slices.ContainsFunc(p.inside, (*place).holds)
 }
 
+// isAnswer says whether a place answers the graded lab or story.
+func (p *place) isAnswer() bool { return p.lab != nil && !p.other }
+
+// mayAnswer says whether a place has an answer to the graded lab or story, or might have one.
+func (p *place) mayAnswer() bool {
+	return p.isAnswer() || p.err != nil || slices.ContainsFunc(p.inside, (*place).mayAnswer)
+}
+
 // isStray says whether a place is a course system's own file.
 func (p *place) isStray() bool {
 	base := filepath.Base(p.name)
@@ -208,9 +227,9 @@ func (p *place) isStray() bool {
 }
 
 // submissions divides a place among the students. It is a class if its entries have the names of a course
-// system, or if it comes alone and has several answers.
+// system, or if it comes alone and has several answers to what is graded.
 func (p *place) submissions(alone bool) (all []*place) {
-	holders := slices.DeleteFunc(slices.Clone(p.inside), func(q *place) bool { return !q.holds() })
+	holders := slices.DeleteFunc(slices.Clone(p.inside), func(q *place) bool { return !q.mayAnswer() })
 	var owned []*place
 	for _, q := range p.inside {
 		if q.owner != "" {
@@ -228,17 +247,22 @@ func (p *place) submissions(alone bool) (all []*place) {
 	return append(all, owned...)
 }
 
-// answer is the only answer of a submission to a lab. The names are those of all that lies beside it.
+// answer is the only answer of a submission to a lab. The names are those of all that lies beside it. If it has
+// only the links of other stories, the first stands for an answer, and the grade says what is wrong with it.
 func (p *place) answer(l labs.Lab) (found *place, beside []string, err error) {
-	fits := func(q *place) bool { return q.lab != nil && q.lab.Number == l.Number }
+	ofLab := func(q *place) bool { return q.lab != nil && q.lab.Number == l.Number }
+	answers := p.all(func(q *place) bool { return ofLab(q) && q.isAnswer() })
+	unread := p.all(func(q *place) bool { return q.err != nil })
+	if others := p.all(ofLab); len(answers)+len(unread) == 0 && len(others) > 0 {
+		answers = others[:1]
+	}
+	fits := func(q *place) bool { return slices.Contains(answers, q) }
 	names := func(places []*place) (names []string) {
 		for _, q := range places {
 			names = append(names, p.below(q.name))
 		}
 		return names
 	}
-	answers := p.all(fits)
-	unread := p.all(func(q *place) bool { return q.err != nil })
 	switch {
 	case len(answers) == 1:
 		return answers[0], names(p.all(func(q *place) bool { return len(q.all(fits)) == 0 })), nil

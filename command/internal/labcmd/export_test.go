@@ -35,7 +35,8 @@ func found(t *testing.T, lab, pattern string, pairs ...string) []string {
 	t.Helper()
 	dir := saved(t, pairs...)
 	paths, _ := filepath.Glob(filepath.Join(dir, pattern))
-	g := &grading{Grade: Grade{Submissions: paths, Lab: lab}}
+	g, err := newGrading(Grade{Submissions: paths, Lab: lab})
+	require.NoError(t, err)
 	var b strings.Builder
 	g.find(t.Context(), newExplorer(t.TempDir()), &b)
 	require.NoError(t, g.choose())
@@ -102,6 +103,41 @@ func TestSubmissionsThatAreNoClass(t *testing.T) {
 			"c", "https://example.org/%23run%3Dpaxos", "d", "# Notes\nx = 1"))
 }
 
+func TestAStudentAloneIsAsInABatch(t *testing.T) {
+	const answer, story = "#run=broken/promise-lost", "See https://example.org/#story=hole&step=4"
+	for _, c := range []struct {
+		lab, want string
+		files     []string
+	}{
+		{"6", "ada lab6 [lab1]", []string{"lab1/a.go", "package lab1", "lab6/link.txt", answer}},
+		{"1", "ada lab1 [lab6]", []string{"lab1/a.go", "package lab1", "lab6/link.txt", answer}},
+		{"", "ada lab6 [README.md]", []string{"README.md", story, "lab6/link.txt", answer}},
+		{"", "ada lab1 [README.md]", []string{"README.md", story, "lab1/a.go", "package lab1"}},
+		{"6", "ada lab6 [link.txt]", []string{"link.txt", story, "lab6/link.txt", answer}},
+		{
+			"6", "ada a.txt [b.txt]",
+			[]string{"a.txt", "#story=lost-promise&step=9&run=broken/promise-lost", "b.txt", story},
+		},
+		{
+			"6", "ada: it has no answer to this lab (lab1, lab2)",
+			[]string{"lab1/a.go", "package lab1", "lab2/a.go", "package lab2"},
+		},
+	} {
+		var pairs []string
+		for file := range slices.Chunk(c.files, 2) {
+			pairs = append(pairs, "ada/"+file[0], file[1], "bob/"+file[0], file[1])
+		}
+		assert.Equal(t, []string{c.want}, found(t, c.lab, "ada", pairs...))
+		assert.Equal(t, c.want, found(t, c.lab, "*", pairs...)[0])
+	}
+}
+
+func TestAClassKeepsTheStudentWithAnotherLab(t *testing.T) {
+	assert.Equal(t, []string{"x/ada ada []", "x/bob: it has no answer to this lab (bob)", "x/cy cy []"},
+		found(t, "1", "x", "x/ada/a.go", "package lab1", "x/bob/a.go", "package lab2",
+			"x/cy/a.go", "package lab1"))
+}
+
 func TestArchivesShareALimit(t *testing.T) {
 	path := filepath.Join(saved(t, "a.zip", zipped(t, "commands.txt", "12345")), "a.zip")
 	e := newExplorer(t.TempDir())
@@ -150,7 +186,8 @@ func students(t *testing.T, pattern, names string) string {
 		pairs = append(pairs, "x/"+name, texts[filepath.Ext(name)])
 	}
 	paths, _ := filepath.Glob(filepath.Join(saved(t, pairs...), pattern))
-	g := &grading{Grade: Grade{Submissions: paths}}
+	g, err := newGrading(Grade{Submissions: paths})
+	require.NoError(t, err)
 	g.find(t.Context(), newExplorer(t.TempDir()), io.Discard)
 	for _, p := range g.places {
 		all = append(all, p.student(!g.plain))

@@ -13,6 +13,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/schollz/progressbar/v3"
 	"golang.org/x/sync/errgroup"
@@ -39,13 +40,14 @@ type Grade struct {
 // grading is a run of paxon lab grade.
 type grading struct {
 	Grade
-	lab    labs.Lab
-	module files
-	hidden hidden
-	story  *teach.Story // Its task is graded in place of a lab. It may be nil.
-	places []*place     // The submissions.
-	plain  bool         // One of them has no name of a course system, not even inside.
-	broken error        // Why this machine can judge none of them.
+	lab     labs.Lab
+	module  files
+	hidden  hidden
+	subject subject
+	story   *teach.Story // Its task is graded in place of a lab. It may be nil.
+	places  []*place     // The submissions.
+	plain   bool         // One of them has no name of a course system, not even inside.
+	broken  error        // Why this machine can judge none of them.
 }
 
 func (o Grade) check() error {
@@ -70,9 +72,22 @@ func (o Grade) check() error {
 	return o.Limits.check()
 }
 
+func newGrading(o Grade) (g *grading, err error) {
+	g = &grading{Grade: o, subject: labSubject(o.Lab)}
+	if o.Story == "" {
+		return g, nil
+	}
+	if g.story, err = storyOf(o.Story); err != nil {
+		return nil, err
+	}
+	g.subject, err = storySubject(*g.story)
+	return g, err
+}
+
 // find explores the arguments, and lists the submissions in them. It names the files that are none.
 func (g *grading) find(ctx context.Context, e *explorer, notes io.Writer) {
 	var given, stray []*place
+	e.subject = g.subject
 	for _, path := range g.Submissions {
 		most := e.each
 		if len(g.Submissions) == 1 {
@@ -110,7 +125,10 @@ func (g *grading) commonLab() (labs.Lab, error) {
 		return numbered(g.Lab)
 	}
 	class := &place{inside: g.places}
-	answers := class.all(func(p *place) bool { return p.lab != nil })
+	answers := class.all((*place).isAnswer)
+	if len(answers) == 0 {
+		answers = class.all(func(p *place) bool { return p.lab != nil })
+	}
 	if len(answers) == 0 {
 		why := ""
 		if unread := class.all(func(p *place) bool { return p.err != nil }); len(unread) > 0 {
@@ -130,8 +148,8 @@ func (g *grading) commonLab() (labs.Lab, error) {
 }
 
 // Run grades all submissions. A wrong one gets no points, and is no error. One that cannot be judged gets no
-// number, and is an error after the table is written.
-func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
+// number, and is an error after the table is written. An interrupted run keeps the rows that are finished.
+func (o Grade) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := o.check(); err != nil {
 		return err
 	}
@@ -140,7 +158,10 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 		return err
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary file that stays changes no grade.
-	g := &grading{Grade: o}
+	g, err := newGrading(o)
+	if err != nil {
+		return err
+	}
 	g.find(ctx, newExplorer(dir), notes)
 	if err := cmp.Or(ctx.Err(), g.choose()); err != nil {
 		return err
@@ -148,39 +169,22 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 	if err := checkIsolated(g.lab, o.Isolated); err != nil {
 		return err
 	}
-	var rows []row
-	table := func(csv io.Writer) error {
-		if rows, err = g.all(ctx, notes); err != nil {
-			return err
-		}
-		return writeCSV(csv, rows)
+	b, err := g.openBook(out) // A bad name fails before the work.
+	if err != nil {
+		return err
 	}
-	switch {
-	case o.Out != "":
-		err = cli.WriteFile(o.Out, table) // A bad name fails before the work.
-	case o.JSON:
-		err = table(io.Discard)
-	default:
-		err = table(out)
+	defer b.discard()
+	if err := g.all(ctx, b, notes); err != nil {
+		return b.abandon(err)
 	}
-	if err == nil && o.JSON {
-		err = writeJSON(out, rows)
-	} else if err == nil && o.Out != "" {
-		err = writeSummary(out, rows)
-	}
-	rows = slices.DeleteFunc(rows, func(r row) bool { return r.Points != nil })
-	if err == nil && len(rows) > 0 {
-		return fmt.Errorf("not judged: %d of %d submissions; their notes say why", len(rows), len(g.places))
-	}
-	return err
+	return b.complete()
 }
 
 // choose finds what is graded.
 func (g *grading) choose() (err error) {
 	if g.Story != "" {
 		g.lab, _ = numbered("6") // Its answers are links, too.
-		g.story, err = storyOf(g.Story)
-		return err
+		return nil
 	}
 	if g.lab, err = g.commonLab(); err != nil {
 		return err
@@ -197,31 +201,35 @@ func (g *grading) choose() (err error) {
 	return nil
 }
 
-func (g *grading) all(ctx context.Context, notes io.Writer) ([]row, error) {
-	rows := make([]row, len(g.places))
-	bar := cli.NewBar(notes, int64(len(rows)), progressbar.OptionShowCount())
+// all grades the submissions, several at a time, and enters their rows.
+func (g *grading) all(ctx context.Context, b *book, notes io.Writer) error {
+	bar := cli.NewBar(notes, int64(len(g.places)), progressbar.OptionShowCount())
 	defer bar.Clear()
 	bar.Describe("%s", cmp.Or(g.Story, g.lab.String()))
 	g.broken = g.prepare(ctx)
 	if _, usage := errors.AsType[*cli.UsageError](g.broken); usage {
-		return nil, g.broken
+		return g.broken
 	}
-	var group errgroup.Group
+	var mutex sync.Mutex
+	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for n, p := range g.places {
 		group.Go(func() error {
-			if ctx.Err() == nil {
-				rows[n] = g.one(ctx, p)
+			if ctx.Err() != nil {
+				return ctx.Err()
 			}
-			bar.Turn()
-			return ctx.Err()
+			r := g.one(ctx, p)
+			if ctx.Err() != nil {
+				return ctx.Err() // The interruption may have cost points.
+			}
+			mutex.Lock()
+			defer mutex.Unlock()
+			bar.Clear()
+			defer bar.Turn()
+			return b.enter(n, r)
 		})
 	}
-	if err := group.Wait(); err != nil {
-		return nil, err
-	}
-	rank(rows)
-	return rows, nil
+	return group.Wait()
 }
 
 // prepare builds the skeleton with the hidden tests. So no learner pays for a broken setup, or for a cold

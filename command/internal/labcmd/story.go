@@ -26,19 +26,52 @@ func storyOf(name string) (*teach.Story, error) {
 	return &all[n], nil
 }
 
-// storyMark grades the link of a story's task. A solved one has all points.
+// storySubject is the task of a story.
+func storySubject(s teach.Story) (subject, error) {
+	scenes, err := teach.Library{}.Stage(s)
+	if err != nil {
+		return subject{}, err
+	}
+	run := teach.Fragment(scenes[s.Task.From].Run.Link())
+	return subject{story: s.Name, variant: linkField(run, "run")}, nil
+}
+
+// storyMark grades the links of a submission. A solved task has all points.
 func (g *grading) storyMark(s submission) (m judge.Mark, note string) {
 	m = judge.Mark{Name: g.story.Name, Most: 100}
-	if err := g.solves(s); err != nil {
+	if err := g.solves(s.schedule); err != nil {
 		return m, fmt.Sprintf("Not solved: %v.", err)
 	}
 	m.Points = m.Most
 	return m, ""
 }
 
-func (g *grading) solves(s submission) error {
+// solves returns nil if a link in a text solves the task. A homework may have several tasks, and several
+// attempts at each. The error is that of the last attempt.
+func (g *grading) solves(text string) error {
+	const mostAttempts = 50
+	err := g.replay(text) // The first run counts, whichever story it names.
+	if err == nil {
+		return nil
+	}
+	attempts := slices.DeleteFunc(teach.SplitLinks(text), func(link string) bool {
+		return linkField(link, "run") == "" || !g.subject.hasLink(link)
+	})
+	if len(attempts) > mostAttempts {
+		return fmt.Errorf("%d links of this task: expected at most %d", len(attempts), mostAttempts)
+	}
+	for _, link := range attempts {
+		err = g.replay(link)
+		if err == nil {
+			return nil
+		}
+	}
+	return err
+}
+
+func (g *grading) replay(text string) error {
 	const mostEvents = 10_000 // The replay has no limit of time or of memory but this.
-	link, err := teach.ParseLink(s.schedule)
+	link, err := teach.ParseLink(text)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 
 	"paxon/internal/text"
 	"paxon/teach/labs"
@@ -33,12 +32,12 @@ type row struct {
 }
 
 // rank puts the shortest schedule first. Equal lengths share a rank.
-func rank(rows []row) {
-	for n, r := range rows {
-		rows[n].Rank = min(1, r.Interventions)
+func rank(rows []*row) {
+	for _, r := range rows {
+		r.Rank = min(1, r.Interventions)
 		for _, other := range rows {
 			if 0 < other.Interventions && other.Interventions < r.Interventions {
-				rows[n].Rank++
+				r.Rank++
 			}
 		}
 	}
@@ -73,37 +72,26 @@ func (r row) cells() (headings, cells []string) {
 	return headings, cells
 }
 
-func writeCSV(out io.Writer, rows []row) error {
-	headings, _ := rows[0].cells()
-	records := [][]string{headings}
-	for _, r := range rows {
-		_, cells := r.cells()
-		records = append(records, cells)
+func (r row) writeCSV(out io.Writer, withHeadings bool) error {
+	headings, cells := r.cells()
+	if withHeadings {
+		return csv.NewWriter(out).WriteAll([][]string{headings, cells})
 	}
-	return csv.NewWriter(out).WriteAll(records)
+	return csv.NewWriter(out).WriteAll([][]string{cells})
 }
 
-// writeJSON writes one object a line. So the output for one submission is one JSON document.
-func writeJSON(out io.Writer, rows []row) error {
-	for _, r := range rows {
-		if r.Points == nil {
-			r.Marks = []judge.Mark{}
-		}
-		if err := json.NewEncoder(out).Encode(r); err != nil {
-			return err
-		}
+// writeJSON writes one object in one line. So the output for one submission is one JSON document.
+func (r row) writeJSON(out io.Writer) error {
+	if r.Points == nil {
+		r.Marks = []judge.Mark{}
 	}
-	return nil
+	return json.NewEncoder(out).Encode(r)
 }
 
-func writeSummary(out io.Writer, rows []row) error {
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	for _, r := range rows {
-		line := fmt.Sprintf("%s\t%3s of %d  %s",
-			text.OneLine(r.Submission), cmp.Or(r.number(r.Points), "–"), r.Most, text.OneLine(r.Note))
-		if _, err := fmt.Fprintln(table, strings.TrimSpace(line)); err != nil {
-			return err
-		}
-	}
-	return table.Flush()
+// writeSummary writes a line for people. Width is that of the longest name of a submission.
+func (r row) writeSummary(out io.Writer, width int) error {
+	line := fmt.Sprintf("%-*s  %3s of %d  %s",
+		width, text.OneLine(r.Submission), cmp.Or(r.number(r.Points), "–"), r.Most, text.OneLine(r.Note))
+	_, err := fmt.Fprintln(out, strings.TrimSpace(line))
+	return err
 }
