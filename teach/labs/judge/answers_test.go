@@ -57,7 +57,7 @@ var wrong = []answer{
 	},
 	{
 		1, "rounds swapped", with("from, k, c.Written,", "from, c.Written, k,"),
-		"p2 answers Prepare 2 with ballot 1,", "p2 sends ackREAD",
+		"p2 answers Prepare 1 with ballot 0,", "p2 sends ackREAD",
 	},
 	{
 		1, "rounds of a refusal swapped",
