@@ -3,6 +3,7 @@
 package judge_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -30,6 +31,7 @@ type judged struct {
 // program has many parts, each in a package of its own.
 type program struct {
 	dir            string
+	main           string // Its source, by default testdata/main.go.txt.
 	imports, exams []string
 	packages       map[string]string // By the names of their tests.
 }
@@ -75,8 +77,9 @@ func (p *program) build(t *testing.T) {
 	p.write(t, "go.mod", strings.Replace(read(t, clone+"/go.mod"),
 		"module paxon\n", "module lab\n\nrequire paxon v0.0.0\n\nreplace paxon => "+strconv.Quote(clone)+"\n",
 		1))
+	main := read(t, cmp.Or(p.main, "testdata/main.go.txt"))
 	p.write(t, "main.go", strings.NewReplacer("// IMPORTS", strings.Join(p.imports, "\n"),
-		"// EXAMS", strings.Join(p.exams, "\n")).Replace(read(t, "testdata/main.go.txt")))
+		"// EXAMS", strings.Join(p.exams, "\n")).Replace(main))
 	build := exec.CommandContext(t.Context(), "go", "build", "-o", "judge")
 	build.Dir, build.Env = p.dir, append(os.Environ(), "GOWORK=off")
 	out, err := build.CombinedOutput()
