@@ -76,53 +76,16 @@ func (d *Desk) resume(link Link) error {
 	if r == nil {
 		return err
 	}
-	if t := d.story; t.atTask() {
-		if t.Task.foreign(t.scenes, r) {
-			return errors.Join(err, d.replace(r, errForeign))
-		}
-		r.name = d.attempt.name
+	if d.story.atTask() {
+		r.name = attemptBranch
 		d.branches = slices.DeleteFunc(d.branches, func(b *Run) bool { return b == d.attempt })
-		d.attempt = r
 	}
 	d.show(r)
 	return err
 }
 
-var errForeign = errors.New("this run does not begin as the task does, so it is shown without the story")
-
-// foreign says whether a run has another past than the one that the task begins with.
-func (t Task) foreign(scenes []Scene, r *Run) bool {
-	own, begin := scenes[t.From].Run, scenes[t.From].To
-	if r.seen() < begin || r.setting.Variant != own.setting.Variant {
-		return true
-	}
-	return !slices.EqualFunc(r.trace[:r.turns[begin].end], own.trace[:own.turns[begin].end],
-		func(a, b sim.TraceEvent) bool {
-			return a.Event == b.Event && a.Text == b.Text && a.Process == b.Process && a.To == b.To
-		})
-}
-
-// Solves returns nil if the run of a link solves the task of a story, and otherwise what it lacks.
-func (l Library) Solves(link Link, s Story) error {
-	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
-		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
-	}
-	scenes, err := l.Stage(s)
-	if err != nil {
-		return err
-	}
-	r, err := l.checked(link)
-	if err != nil {
-		return err
-	}
-	if s.Task.foreign(scenes, r) {
-		return fmt.Errorf("the run does not begin as the task of %s does: expected the link of that task",
-			s.Name)
-	}
-	return s.Task.missing(scenes, r)
-}
-
-// link is the fragment of the screen, or of its run alone.
+// link is the fragment of the screen, or of its run alone. At a task, the screen's fragment has the attempt,
+// also while a solution or a run of the story is shown.
 func (d *Desk) link(ofRun bool) string {
 	t := d.story
 	switch {
@@ -133,18 +96,21 @@ func (d *Desk) link(ofRun bool) string {
 	}
 	link := *usualLink()
 	switch scene := d.scene(); {
-	case scene != nil && d.run.At() < scene.To:
-		link.At = d.run.At()
-	case scene != nil, t.atTask() && (d.run == d.attempt && !d.tried() || d.run.name == solutionBranch):
-	case t.atTask() && t.Task.foreign(t.scenes, d.run):
-		return Fragment(d.run.Link())
-	default:
+	case t.atTask() && d.tried():
+		link = d.attempt.Link()
+	case t.atTask():
+	case scene == nil:
 		link = d.run.Link()
+	case d.run.At() < scene.To:
+		link.At = d.run.At()
 	}
 	own := t.Link(t.step + 1)
 	link.Story, link.Step, link.Of = own.Story, own.Step, own.Of
 	return Fragment(link)
 }
+
+// attemptBranch names the run on which a learner begins a task.
+const attemptBranch = "your attempt"
 
 // solutionBranch names the run of a task's solution. No link has that run, because it is not the learner's.
 const solutionBranch = "a solution"

@@ -62,7 +62,10 @@ func TestOnlyTheLearnersOwnRunSolvesATask(t *testing.T) {
 	d.do("onward", "")
 	require.NoError(t, solves(d.do("link", "").Link))
 
+	d.do("again", "")
 	d.do("solve", "")
+	require.True(t, d.Story.Solved)
+	require.False(t, d.Story.Earned)
 	require.Equal(t, "story=a&step=3", d.do("link", "").Link)
 	require.ErrorContains(t, solves("story=a&step=3"), "a link with a run")
 
@@ -70,8 +73,9 @@ func TestOnlyTheLearnersOwnRunSolvesATask(t *testing.T) {
 	other.do("onward", "")
 	alone := "story=a&step=3&" + other.do("link", "").Link
 	require.ErrorContains(t, solves(alone), "does not begin as the task")
-	require.Contains(t, d.try(teach.Request{Op: "visit", Text: alone}).Notice, "without the story")
-	require.Nil(t, d.Story)
+	d.do("visit", alone)
+	require.False(t, d.Story.Solved)
+	require.Contains(t, d.Story.Lost, "before the point where the task begins")
 }
 
 func TestLinksOfEarlierReleasesOpen(t *testing.T) {

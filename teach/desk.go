@@ -21,7 +21,7 @@ type Desk struct {
 	branches []*Run
 	run      *Run     // The branch that is shown.
 	story    *telling // Nil if there is none.
-	attempt  *Run     // At its task.
+	attempt  *Run     // The learner's own run that was shown last at its task.
 	judged   *Run     // That of the verdict, nil if another is open.
 	errand   *errand  // The request that has paused, nil if none has.
 }
@@ -182,6 +182,9 @@ func (d *Desk) clear() { d.branches, d.story, d.attempt, d.judged = nil, nil, ni
 func (d *Desk) show(r *Run) {
 	if !slices.Contains(d.branches, r) {
 		d.branches = append(d.branches, r)
+	}
+	if d.story.atTask() && !d.story.owns(r) && r.name != solutionBranch {
+		d.attempt = r
 	}
 	d.run = r
 	r.restyle(d.style)

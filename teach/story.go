@@ -127,7 +127,7 @@ func (t Task) attempt(scenes []Scene) *Run {
 	scene.Run.Seek(scene.To)
 	r := scene.Run.fork(t.Keep)
 	r.restyle(style{r.style.words, scene.unfolded})
-	r.name = "your attempt"
+	r.name = attemptBranch
 	return r
 }
 

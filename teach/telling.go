@@ -30,6 +30,11 @@ type Telling struct {
 	// Solvable says that the step is a task with a solution, and Solved that the run has reached its goals.
 	Solvable bool `json:"solvable,omitempty"`
 	Solved   bool `json:"solved,omitempty"`
+	// Earned says that the link of the screen solves the task. It differs from Solved only while a run is
+	// shown that is not the learner's own.
+	Earned bool `json:"earned,omitempty"`
+	// Lost says why the run can no longer solve the task.
+	Lost string `json:"lost,omitempty"`
 
 	Goals []scene.Goal `json:"goals,omitempty"`
 	Hints []string     `json:"hints,omitempty"`
@@ -55,7 +60,7 @@ func (d *Desk) tell(name string, step int) error {
 	return nil
 }
 
-// turnTo shows a step of the story.
+// turnTo shows a step of the story. The task goes on with the attempt, if one has begun.
 func (d *Desk) turnTo(step int) {
 	t := d.story
 	t.step = max(0, min(step, len(t.scenes)))
@@ -64,7 +69,10 @@ func (d *Desk) turnTo(step int) {
 		d.show(scene.Run)
 	}
 	if t.atTask() {
-		d.attempt = t.Task.attempt(t.scenes)
+		if !slices.Contains(d.branches, d.attempt) {
+			d.branches = slices.DeleteFunc(d.branches, func(r *Run) bool { return r.name == attemptBranch })
+			d.attempt = t.Task.attempt(t.scenes)
+		}
 		d.style.unfolded = d.attempt.style.unfolded
 		d.show(d.attempt)
 		return
@@ -75,7 +83,10 @@ func (d *Desk) turnTo(step int) {
 }
 
 // tried says whether anything has happened in the attempt at the task.
-func (d *Desk) tried() bool { return d.attempt.seen() > d.story.scenes[d.story.Task.From].To }
+func (d *Desk) tried() bool {
+	t := d.story
+	return d.attempt.seen() > t.scenes[t.Task.From].To || t.Task.foreign(t.scenes, d.attempt)
+}
 
 func (t *telling) atTask() bool { return t != nil && t.step == len(t.scenes) }
 
@@ -145,10 +156,7 @@ func (d *Desk) telling() *Telling {
 	if t.atTask() {
 		shown.Text, shown.Solvable = say(t.Task.Text), len(t.Task.Solution) > 0
 		shown.Needs = t.Task.Needs
-		shown.Solved = len(t.Task.Goals) > 0 && !t.owns(d.run) && t.Task.missing(t.scenes, d.run) == nil
-		if !t.owns(d.run) {
-			shown.Goals = t.Task.goals(t.scenes, d.run)
-		}
+		d.assess(shown)
 		for _, hint := range t.Task.Hints {
 			shown.Hints = append(shown.Hints, say(hint))
 		}
@@ -164,6 +172,29 @@ func (d *Desk) telling() *Telling {
 		shown.Answers = append(shown.Answers, Answer{say(a.Text), a.Right, say(a.Why)})
 	}
 	return shown
+}
+
+// assess says how far the task is solved.
+func (d *Desk) assess(shown *Telling) {
+	t := d.story
+	if len(t.Task.Goals) == 0 {
+		return
+	}
+	shown.Earned = d.tried() && t.Task.unsolved(t.scenes, d.attempt) == nil
+	if t.owns(d.run) {
+		return
+	}
+	shown.Solved = shown.Earned
+	if d.run != d.attempt {
+		shown.Solved = t.Task.unsolved(t.scenes, d.run) == nil
+	}
+	shown.Goals = t.Task.goals(t.scenes, d.run)
+	shown.Lost = t.Task.deadEnd(t.scenes, d.run)
+	if t.Task.disqualified(t.scenes, d.run) != nil {
+		for n, goal := range shown.Goals {
+			shown.Goals[n] = scene.Goal{Text: goal.Text, State: "open"}
+		}
+	}
 }
 
 // beside draws each run of the story so far, as its last step has left it.

@@ -1,0 +1,146 @@
+package teach
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/process"
+	"paxon/sim"
+)
+
+// mostGraded is how many events a solution may have. A grader's replay has no other limit of time or memory.
+const mostGraded = 10_000
+
+// Solves returns nil if the run of a link solves the task of a story, and otherwise what it lacks.
+func (l Library) Solves(link Link, s Story) error {
+	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
+		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
+	}
+	if err := gradable(max(link.Schedule.Events, link.At)); err != nil {
+		return err
+	}
+	scenes, err := l.Stage(s)
+	if err != nil {
+		return err
+	}
+	r, err := l.checked(link)
+	if err != nil {
+		return err
+	}
+	return s.Task.unsolved(scenes, r)
+}
+
+// unsolved returns nil if a run solves the task, and otherwise what it lacks. The page and the grader both
+// go by it.
+func (t Task) unsolved(scenes []Scene, r *Run) error {
+	if err := t.disqualified(scenes, r); err != nil {
+		return err
+	}
+	return t.missing(scenes, r)
+}
+
+// disqualified says why a run does not count, whatever goals it reaches.
+func (t Task) disqualified(scenes []Scene, r *Run) error {
+	if t.foreign(scenes, r) {
+		return errForeign
+	}
+	return gradable(r.seen())
+}
+
+var errForeign = errors.New("the run does not begin as the task does: expected no change before its start")
+
+func gradable(events int) error {
+	if events > mostGraded {
+		return fmt.Errorf("a run of %d events: expected at most %d", events, mostGraded)
+	}
+	return nil
+}
+
+// foreign says whether a run has another past than the one that the task begins with.
+func (t Task) foreign(scenes []Scene, r *Run) bool {
+	own, begin := scenes[t.From].Run, scenes[t.From].To
+	if r.seen() < begin || r.setting.Variant != own.setting.Variant {
+		return true
+	}
+	return !slices.EqualFunc(r.trace[:r.turns[begin].end], own.trace[:own.turns[begin].end],
+		func(a, b sim.TraceEvent) bool {
+			return a.Event == b.Event && a.Text == b.Text && a.Process == b.Process && a.To == b.To
+		})
+}
+
+// deadEnd says why no further step can solve the task. It is empty if it knows no reason, which does not
+// prove that a way is left. A spoiled prohibition is no such reason: its goal tells it.
+func (t Task) deadEnd(scenes []Scene, r *Run) string {
+	switch err := t.disqualified(scenes, r); {
+	case errors.Is(err, errForeign):
+		return "You have changed the run before the point where the task begins."
+	case err != nil:
+		return fmt.Sprintf("The run has more than %d events.", mostGraded)
+	}
+	for n, goal := range t.Goals {
+		if !isPattern(goal) {
+			continue
+		}
+		why := t.obstacle(r, tokens(strings.TrimPrefix(goal, then)))
+		if why != "" && t.checkGoal(n, r, scenes[t.From].To) != nil {
+			return why
+		}
+	}
+	return ""
+}
+
+// obstacle says why an event with some words cannot happen any more, if it knows a reason.
+func (t Task) obstacle(r *Run, words []string) string {
+	var p process.ID
+	if len(words) > 1 && strings.HasPrefix(words[0], "p") && read(&p, words[0]) == nil {
+		if r.isGone(p) {
+			return fmt.Sprintf("%v has crashed, and in this variant a crashed process never runs again.", p)
+		}
+		words = words[1:]
+	}
+	if len(words) != 2 || words[0] != "decides" || !t.needsAgreement(r) {
+		return ""
+	}
+	if other := r.decision(); other != "" && other != words[1] {
+		return fmt.Sprintf("%s is decided, so a decision for %s would break agreement.", other, words[1])
+	}
+	return ""
+}
+
+// needsAgreement says whether only runs with one decided value can solve the task: it forbids two, or the
+// variant is one of Paxon's sound ones.
+func (t Task) needsAgreement(r *Run) bool {
+	if slices.Contains(t.Goals, "safe") {
+		return true
+	}
+	_, unknown := Library{}.Subject(r.setting.Variant)
+	return unknown == nil && r.lineage() != "" && !r.byzantine()
+}
+
+// isGone says whether a process has crashed for good.
+func (r *Run) isGone(p process.ID) bool {
+	s := r.session
+	if p < 1 || int(p) > r.setting.Processes || s.World().Host(p).Up() || s.Healed() || s.Ended() != nil {
+		return false
+	}
+	return s.Possible(sim.Intervention{Act: sim.ActStart, Process: p}) != nil
+}
+
+// decision is the value that was decided first, in a run with only one instance of consensus. It is empty if
+// there is none.
+func (r *Run) decision() string {
+	later := func(d deed) bool { return d.instance > 1 }
+	if r.setting.Level != sim.LevelConsensus || slices.ContainsFunc(r.deedsSoFar(), later) {
+		return ""
+	}
+	for event := 1; event <= r.At(); event++ {
+		for _, clause := range r.Clauses(event) {
+			if words := tokens(clause); len(words) > 2 && words[1] == "decides" {
+				return words[2]
+			}
+		}
+	}
+	return ""
+}
