@@ -2,8 +2,10 @@ package teach
 
 import (
 	"slices"
+	"strings"
 
 	"paxon/sim"
+	"paxon/teach/scene"
 )
 
 // The lines of CASPaxos for one key, in the form of protocols.go. They leave out the faster read and the
@@ -13,8 +15,8 @@ const (
 	changeLines = `Proposer, for one function f at a time
 Pick a round k of its own. Its turns only grow, even across a crash. Send READ(k) to all copies | READ
 s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
-!Send one WRITE(k, f(s)), even if f(s) = s. If both are empty, skip it, but write a tombstone ` +
-		`if f has sent a WRITE before | WRITE skips-write
+!Send one WRITE(k, f(s)), even if f(s) = s. Only if no copy has reported a state and f adds none, skip it, ` +
+		`but write a tombstone if f has sent a WRITE before | WRITE skips-write
 Answer after a quorum of ackWRITEs for k | receive:ackWRITE
 !Only then cache the written state as s. The next f needs only a WRITE, in a later turn of k: ` +
 		`no rival's round lies between | uses-cache
@@ -30,8 +32,8 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE
 !On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t: ` +
 		`its floor | receive:ADVANCE ADVANCED
 !If a proposer then has sent a change that it has not answered, the tombstone stays, with its marks |
-!After FORBID, each copy refuses what was sent at a lower age, and while empty, all rounds up to t | ` +
-		`FORBID FORBIDDEN YOUNGER
+!After FORBID, each copy refuses what was sent at a lower age, and while it has no state, all rounds ` +
+		`up to t | FORBID FORBIDDEN YOUNGER
 !On REMOVE, each copy removes the tombstone of t, unless it has seen a higher round | REMOVE REMOVED
 `
 
@@ -39,12 +41,11 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE
 !Agree on one configuration for each epoch. Copies refuse messages of other epochs, and of all ` +
 		`but their proposers | MEMBERS ackMEMBERS
 !Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
-!An epoch is in force once quorums of its own, and a member of each former quorum, have fsynced it | ` +
-		`INSTALL INSTALLED
-!Each of them reports its highest round. All later epochs use only rounds above these |
+!An epoch is in force once its quorums for a READ and for a WRITE have fsynced it | INSTALL INSTALLED
+!Each of them reports the highest round that it has seen. All later epochs use only rounds above these |
 !After that, bring the last chosen state to a quorum for a WRITE. Only then change the quorums again |
-!A newcomer begins empty, even a former member. A read brings it the state. So does a fetch, if each ` +
-		`former quorum for a WRITE is one with it |
+!A newcomer begins with no state, even a former member. A read brings it the state. So does a fetch, ` +
+		`if each former quorum for a WRITE is one with it |
 !A fetch takes the highest state and floor of a quorum for a READ, and fsyncs them unless its own are ` +
 		`higher | PULL PAGE CATCH CAUGHT
 !In a new epoch, proposers drop their caches, and begin again. One that may have been no proposer gives ` +
@@ -53,21 +54,24 @@ Answer after a quorum of ackWRITEs for k | receive:ackWRITE
 `
 )
 
-// changeRules is the lines of a run of CASPaxos. A story has those for deletion and for members only if its
-// run has such a call.
-func (r *Run) changeRules(inStory bool) string {
+// neededRules leaves out the rules for deletion and for members, unless the run has such a call. The others
+// keep the numbers that they have in the handout.
+func (r *Run) neededRules(all []scene.Line) (needed []scene.Line) {
 	interventions := r.session.Schedule().Interventions
-	needs := func(calls ...string) bool {
-		return !inStory || slices.ContainsFunc(interventions, func(i sim.Intervention) bool {
+	has := func(calls ...string) bool {
+		return slices.ContainsFunc(interventions, func(i sim.Intervention) bool {
 			return slices.Contains(calls, i.Message)
 		})
 	}
-	text := changeLines
-	if needs("delete", "collect") {
-		text += collectorLines
+	collects, grows := has("delete", "collect"), has("grow")
+	for n, line := range all {
+		line.Number = n + 1
+		switch {
+		case strings.HasPrefix(line.Role, "Collector") && !collects:
+		case strings.HasPrefix(line.Role, "Members") && !grows:
+		default:
+			needed = append(needed, line)
+		}
 	}
-	if needs("grow") {
-		text += memberLines
-	}
-	return text
+	return needed
 }

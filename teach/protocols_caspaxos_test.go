@@ -26,7 +26,7 @@ func rulesAgainstMistakes() map[string]string {
 		"removed-while-promised":   "of t, unless it has seen a higher round",
 		"removed-at-a-quorum":      "to all copies, not only to a quorum",
 		"collected-in-doubt":       "a change that it has not answered, the tombstone stays",
-		"floor-let-in":             "while empty, all rounds up to t",
+		"floor-let-in":             "while it has no state, all rounds up to t",
 		"added-not-awaited":        "each step after all have fsynced the one before",
 		"one-key-rescan":           "Only then change the quorums again",
 		"prepare-first":            "bring the last chosen state to a quorum for a WRITE",
@@ -35,7 +35,7 @@ func rulesAgainstMistakes() map[string]string {
 		"pulls-once":               "After that, bring the last chosen state",
 		"pulls-since-last-page":    "After that, bring the last chosen state",
 		"moments-outlive-restarts": "After that, bring the last chosen state",
-		"keeps-copies":             "A newcomer begins empty, even a former member",
+		"keeps-copies":             "A newcomer begins with no state, even a former member",
 		"keeps-while-away":         "One that may have been no proposer gives a sent f up",
 	}
 }
@@ -66,4 +66,12 @@ func TestEachMistakeOfCASPaxosBreaksARule(t *testing.T) {
 	}
 	beyond := slices.Concat(slices.Collect(maps.Values(mistakesBeyondThePanel()))...)
 	assert.ElementsMatch(t, gallery, slices.Concat(judged, beyond))
+}
+
+// The paper calls a tombstone empty, and a read that skips its WRITE for one lets the deleted value return.
+// A copy that reports only its accepted round to a new epoch lets an old write replace an answered one.
+func TestNoRuleOfCASPaxosHasAnUnsafeReading(t *testing.T) {
+	assert.NotContains(t, changeLines+collectorLines+memberLines, "empty")
+	assert.Contains(t, changeLines, "Only if no copy has reported a state")
+	assert.Contains(t, memberLines, "reports the highest round that it has seen")
 }

@@ -31,6 +31,9 @@ func (d *Desk) still() scene.Still {
 	}
 	t, step := d.story, d.story.Steps[d.story.step]
 	s := d.run.still(told.From, step.Marks)
+	if told.jumps { // The labels of a whole set-up would be too small to read.
+		s.From = max(s.From, s.Now-usualDelays)
+	}
 	s.Title = d.style.words.Say(strings.TrimSuffix(t.Title+" · "+step.Heading, " · "))
 	s.Text = d.style.words.Say(step.Text)
 	for n, other := range t.scenes[:t.step+1] {

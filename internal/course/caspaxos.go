@@ -8,6 +8,19 @@ import (
 	"paxon/internal/slide"
 )
 
+// changeIdea names the paper, and has the functions of its §2.2.
+func (d *deck) changeIdea() {
+	d.table("Denis Rystsov, “CASPaxos: Replicated State Machines without logs”, 2018",
+		"CAS is *compare-and-set*: change a value only if it is still the one that you have read. "+
+			"It is one of many functions that CASPaxos can apply.", []float64{0.28, 0.72},
+		[]string{"The function", "What it makes of the state x, which is a version and a value"},
+		[]string{"*Initialise* with v", "If there is no x yet, then (0, v). Otherwise x."},
+		[]string{"*Compare and set* v", "If x still has the version 5 that the client has read, then (6, v). " +
+			"Otherwise x."},
+		[]string{"*Read*", "x, unchanged."},
+		[]string{"*Append* v", "x with v at its end. The stories use this one, because it shows each change."})
+}
+
 // changeAlgorithm has the rules for a change, and the idea of their proof.
 func (d *deck) changeAlgorithm() {
 	const title = "The rules of CASPaxos"

@@ -103,8 +103,46 @@ func TestEachSentenceOfTheLectureHasItsPage(t *testing.T) {
 }
 
 func TestTheRulesOfCASPaxosFitOnTheirSlides(t *testing.T) {
-	rules := teach.Lecture{Parts: []teach.Part{{Slides: "cas-algorithm"}, {Slides: "cas-summary"}}}
-	checkDeck(t, Course{Printer: printer}, builtIn(t).Stories, rules)
+	parts := []teach.Part{{Slides: "cas-idea"}, {Slides: "cas-algorithm"}, {Slides: "cas-summary"}}
+	checkDeck(t, Course{Printer: printer}, builtIn(t).Stories, teach.Lecture{Parts: parts})
+}
+
+func TestEachPlanHasAboutAMinuteForASlide(t *testing.T) {
+	content := builtIn(t)
+	d := deck{Course: Course{Printer: printer}, known: content.Stories, stills: map[string][]scene.Still{}}
+	for _, l := range content.Lectures {
+		d.pages = nil
+		_, err := d.lecture(l)
+		require.NoError(t, err)
+		minutes := 0
+		for _, part := range l.Parts {
+			minutes += part.Minutes
+		}
+		assert.LessOrEqual(t, float64(len(d.pages)), 1.2*float64(minutes), l.Name)
+	}
+}
+
+func TestTheLectureOnCASPaxosExplainsItsNameAndCanBeRead(t *testing.T) {
+	content := builtIn(t)
+	n := slices.IndexFunc(content.Lectures, func(l teach.Lecture) bool { return l.Name == "caspaxos" })
+	d := deck{Course: Course{Printer: printer}, known: content.Stories, stills: map[string][]scene.Still{}}
+	l, err := d.lecture(content.Lectures[n])
+	require.NoError(t, err)
+	assert.Regexp(t, "Rystsov.*CASiscompare-and-set", d.pages[0].letters())
+	files, err := printer.Papers(l, content.Stories)
+	require.NoError(t, err)
+	assert.Contains(t, string(files[Handout]), "CAS is <em>compare-and-set</em>")
+
+	for _, step := range []string{
+		"cas-tombstone&step=5", "cas-late-accept&step=6", "cas-members&step=3", "cas-members&step=6",
+	} {
+		n := slices.IndexFunc(d.pages, func(p page) bool { return strings.Contains(p.letters(), step) })
+		for _, s := range d.pages[n].Shapes {
+			if s.Text != "" {
+				require.Greater(t, s.H, 9.0, "the size of %q in %s, which has a long set-up", s.Text, step)
+			}
+		}
+	}
 }
 
 func TestEachPlanHasOnlyItsOwnSlides(t *testing.T) {

@@ -27,6 +27,7 @@ func topics() map[string]topic {
 		"summary":   {"Summary", (*deck).summary},
 		"pause":     {"Pause", (*deck).pause},
 
+		"cas-idea":      {"What CAS means", (*deck).changeIdea},
 		"cas-algorithm": {"The rules of CASPaxos", (*deck).changeAlgorithm},
 		"cas-summary":   {"Summary of CASPaxos", (*deck).changeSummary},
 	}

@@ -79,6 +79,7 @@ type Line struct {
 	Text    string `json:"text"`
 	Running bool   `json:"running,omitempty"`
 	Marked  bool   `json:"marked,omitempty"` // The line is new, or a broken composition changes it.
+	Number  int    `json:"number,omitempty"` // From 1. Without one, a line has that of its place.
 }
 
 // Goal is one condition of a task.

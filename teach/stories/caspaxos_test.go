@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/teach"
+	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 
@@ -72,9 +73,13 @@ func TestOnlyTheMistakeMakesAStoryOfCASPaxosFall(t *testing.T) {
 			mended, _, _ := strings.Cut(broken.variant, "/")
 			assert.NotZero(t, broken.fallen(t, broken.variant))
 			assert.Zero(t, broken.fallen(t, mended))
-			shown := slices.IndexFunc(runs, func(r told) bool { return r.variant == mended })
-			require.NotEqual(t, -1, shown, "the story lacks the sound run")
-			assert.Equal(t, broken.interventions(), runs[shown].interventions())
+			var shown [][]string
+			for _, r := range runs {
+				if r.variant == mended {
+					shown = append(shown, r.interventions())
+				}
+			}
+			assert.Contains(t, shown, broken.interventions(), "the story lacks the sound run")
 		})
 	}
 	require.Equal(t, []string{"cas-no-leader"}, sound, "the stories without a mistake")
@@ -119,7 +124,7 @@ func TestAHandoutHasTheProtocolsOfItsStories(t *testing.T) {
 func stepOf(t *testing.T, name string, step int) *teach.View {
 	t.Helper()
 	content := &teach.Content{Stories: []teach.Story{story(t, name)}}
-	fragment := fmt.Sprintf("story=%s&step=%d&words=paper", name, step)
+	fragment := teach.Fragment(content.Stories[0].Link(step)) + "&words=paper"
 	return handle(t, &teach.Desk{}, teach.Request{Op: "load", Text: fragment, Content: content}).View
 }
 
@@ -131,11 +136,11 @@ func TestAStepOfCASPaxosLightsTheRuleThatItTeaches(t *testing.T) {
 		lit, dark string
 	}{
 		{"cas-one-round-trip", 2, "cache the written state", "After a nack"},
-		{"cas-one-round-trip", 7, "After a nack", "cache the written state"},
+		{"cas-one-round-trip", 8, "After a nack", "cache the written state"},
 		{"cas-retry", 5, "If s has the mark", quorum},
 		{"cas-retry", 6, "If s has the mark", "cache the written state"},
 		{"cas-tombstone", 5, "not only to a quorum", quorum},
-		{"cas-tombstone", 6, "If both are empty", quorum},
+		{"cas-tombstone", 6, "Only if no copy", quorum},
 	} {
 		var lit string
 		for _, line := range stepOf(t, c.story, c.step).Algorithm.Lines {
@@ -163,4 +168,87 @@ func TestASentenceOfCASPaxosTellsOnlyWhatMatters(t *testing.T) {
 	buried := stepOf(t, "cas-tombstone", 5).Sentence
 	assert.Contains(t, buried, "all copies have accepted")
 	assert.NotContains(t, buried, "has written")
+}
+
+func TestTheCorrectCacheIsTaughtOnSoundCode(t *testing.T) {
+	for step := 1; step <= 3; step++ {
+		assert.Equal(t, "CASPaxos", stepOf(t, "cas-one-round-trip", step).Algorithm.Title, step)
+	}
+}
+
+func TestARuleOfCASPaxosHasOneNumberEverywhere(t *testing.T) {
+	handout := stories.Printer{Words: "paper"}.CASPaxos()
+	for _, name := range []string{"cas-change", "cas-tombstone", "cas-members"} {
+		for _, line := range stepOf(t, name, 1).Algorithm.Lines {
+			require.Positive(t, line.Number, name)
+			assert.Equal(t, handout[line.Number-1].Text, line.Text, name)
+		}
+	}
+}
+
+// newestChosen is the state of the last row that a table calls chosen. It is empty if there is none.
+func newestChosen(g *scene.Grid) string {
+	if g == nil {
+		return ""
+	}
+	for _, row := range slices.Backward(g.Rows) {
+		n := slices.IndexFunc(row.Cells, func(c scene.Cell) bool { return c.State == "accepted" })
+		if row.Note != nil {
+			return strings.Join(row.Cells[n].Values, " ")
+		}
+	}
+	return ""
+}
+
+func TestNoBandCallsAReplacedStateChosen(t *testing.T) {
+	bands := 0
+	for _, s := range storiesOfCASPaxos(t) {
+		stills, err := stories.Printer{}.Stills(s)
+		require.NoError(t, err)
+		for n, still := range stills {
+			newest := newestChosen(still.Grid)
+			for _, q := range still.Scene.Quorums {
+				if newest != "" && strings.HasPrefix(q.Text, "chose ") {
+					bands++
+					assert.Contains(t, q.Text, "chose "+newest+" in ", "%s, step %d", s.Name, n+1)
+				}
+			}
+		}
+	}
+	assert.Greater(t, bands, 40)
+}
+
+func TestAStateIsChosenAlthoughItsProposerHasCrashed(t *testing.T) {
+	for open, chosen := range map[string]string{
+		"caspaxos register":     "X",
+		"caspaxos=3 register 5": "", // The number of votes cannot tell while members may change.
+	} {
+		orders := []string{"open " + open, "p1 appends X", "until sends WRITE", "p1 crashes", "finish"}
+		stills, err := stories.Printer{}.Stills(teach.Story{Steps: []teach.Step{{Orders: orders}}})
+		require.NoError(t, err)
+		assert.Equal(t, chosen, newestChosen(stills[0].Grid), open)
+	}
+}
+
+func TestAPageShowsTheStateThatItCarries(t *testing.T) {
+	stills, err := stories.Printer{}.Stills(story(t, "cas-members"))
+	require.NoError(t, err)
+	carried := map[string][]string{}
+	for _, f := range stills[2].Flights {
+		if f.Text == "PAGE" {
+			carried[f.From] = f.Values
+		}
+	}
+	assert.Equal(t, map[string][]string{"p1": {"X"}, "p2": {"X"}, "p3": nil, "p4": nil}, carried)
+}
+
+// A tap on "collide" explains the collision of a fast round.
+func TestNoStoryOfCASPaxosSpeaksOfACollision(t *testing.T) {
+	for _, s := range storiesOfCASPaxos(t) {
+		assert.NotRegexp(t, "colli(de|sion)", fmt.Sprint(s), s.Name)
+	}
+}
+
+func TestTheStoriesNameTheSectionsOfThePaper(t *testing.T) {
+	assert.Contains(t, story(t, "cas-no-leader").Title, "§3.3", "Fault-tolerance")
 }

@@ -24,7 +24,7 @@ const (
 func Topics() []string {
 	return []string{
 		"problem", "algorithm", "proof", "parts", "summary", "pause", "living", "raft", "log",
-		"cas-algorithm", "cas-summary",
+		"cas-idea", "cas-algorithm", "cas-summary",
 	}
 }
 

@@ -95,7 +95,7 @@ func TestEachLectureFillsItsTime(t *testing.T) {
 			minutes[l.Name] += p.Minutes
 		}
 	}
-	require.Equal(t, map[string]int{"45": 45, "90": 90, "week-1": 90, "week-2": 90, "caspaxos": 33}, minutes)
+	require.Equal(t, map[string]int{"45": 45, "90": 90, "week-1": 90, "week-2": 90, "caspaxos": 75}, minutes)
 	require.Equal(t, lectures[1], lecture(t))
 }
 

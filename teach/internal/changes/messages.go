@@ -66,6 +66,8 @@ func (a *actor) show(p parcel) process.Message {
 		return p.folded("INSTALL", "")
 	case caspaxos.Installed:
 		return p.folded("INSTALLED", "")
+	case caspaxos.Page:
+		return a.showPage(p, m)
 	case caspaxos.Advance:
 		a.noteBurial()
 	case caspaxos.Advanced:
@@ -75,6 +77,17 @@ func (a *actor) show(p parcel) process.Message {
 	}
 	_, name, _ := strings.Cut(fmt.Sprintf("%T", p.message), ".")
 	return p.named(strings.ToUpper(name), "")
+}
+
+// showPage puts the state into the look, which the hash of a link leaves out.
+func (a *actor) showPage(p parcel, m caspaxos.Page) labelled {
+	shown := p.named("PAGE", "")
+	for _, r := range m.Records {
+		if r.Key == key {
+			shown.look.Value = []byte(strings.Join(a.rig.calls.tokens(r.Value), " "))
+		}
+	}
+	return shown
 }
 
 func (a *actor) showAsk(p parcel, m caspaxos.Ask) worded {

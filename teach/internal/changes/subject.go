@@ -70,3 +70,6 @@ func flawIn(name string) (flaw, error) {
 	}
 	return mistakeNamed(partName)
 }
+
+// Grows says whether a name has a number of founders, so that the members of its runs may change.
+func Grows(name string) bool { return strings.Contains(name, "=") }
