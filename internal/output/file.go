@@ -192,8 +192,8 @@ func (f *File) Keep() error {
 	return f.place()
 }
 
-// SetAside keeps a file that cannot be completed, under a new and visible name beside its own. It returns that
-// name, which is empty for a stream.
+// SetAside keeps a file that cannot be completed, under a new and visible name beside its own. It returns
+// that name, which is empty for a stream.
 func (f *File) SetAside() (name string, err error) {
 	if f.temp != "" {
 		dir, base := filepath.Split(f.temp)

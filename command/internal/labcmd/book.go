@@ -11,8 +11,8 @@ import (
 	"paxon/internal/output"
 )
 
-// book writes the rows of a class while it is graded. They keep the order of the submissions, because teachers
-// paste a column beside their roster. So a finished row waits for those before it.
+// book writes the rows of a class while it is graded. They keep the order of the submissions, because
+// teachers paste a column beside their roster. So a finished row waits for those before it.
 type book struct {
 	out    io.Writer
 	file   *output.File // That of --out, or nil.

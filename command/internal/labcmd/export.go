@@ -247,8 +247,8 @@ func (p *place) submissions(alone bool) (all []*place) {
 	return append(all, owned...)
 }
 
-// answer is the only answer of a submission to a lab. The names are those of all that lies beside it. If it has
-// only the links of other stories, the first stands for an answer, and the grade says what is wrong with it.
+// answer is the only answer of a submission to a lab. The names are those of all that lies beside it. If it
+// has only the links of other stories, the first stands for an answer, and the grade says what is wrong.
 func (p *place) answer(l labs.Lab) (found *place, beside []string, err error) {
 	ofLab := func(q *place) bool { return q.lab != nil && q.lab.Number == l.Number }
 	answers := p.all(func(q *place) bool { return ofLab(q) && q.isAnswer() })

@@ -47,7 +47,8 @@ func Goals(key string, roster []string, out io.Writer) error {
 
 // visible removes what nobody sees around a name, such as a spreadsheet's byte order mark or carriage return.
 func visible(name string) string {
-	return strings.TrimFunc(name, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
+	isInvisible := func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
+	return strings.TrimFunc(name, isInvisible)
 }
 
 // csvSyntax finds the quotes and separators of a CSV file. "Lovelace, Ada" has none.

@@ -40,8 +40,8 @@ func (u subject) hasAnswer(l labs.Lab, path string) bool {
 	return slices.ContainsFunc(links, u.hasLink)
 }
 
-// hasLink says whether a link is meant for the subject. That of a run alone names no story, and a run for lab 6
-// may have begun in one.
+// hasLink says whether a link is meant for the subject. That of a run alone names no story, and a run for
+// lab 6 may have begun in one.
 func (u subject) hasLink(link string) bool {
 	story := linkField(link, "story")
 	if story == u.story {
