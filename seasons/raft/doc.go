@@ -31,12 +31,16 @@
 //	APPEND           leader → other       an entry or none, the one before it, and my commit index
 //	ackAPPEND        any → leader         my log is yours up to this index
 //	nackAPPEND       any → leader         I lack the entry before: try behind this index
+//	nackAPPEND       any → Ω's choice     unprompted: this is my term, and my log ends at this index
 //
 // # Departures from the paper
 //
 //   - Ω detects failures, so an idle leader sends nothing. A process stands as soon as Ω trusts it, and gets
 //     the broadcasts. The random election time-out runs only while that process does not lead, and at
 //     those that have refused a candidate for its log.
+//   - Without heartbeats, an idle leader would not notice that another has won a later term. So a process
+//     with an undelivered entry keeps sending its term to Ω's choice, unless it has voted for that process
+//     or has had an APPEND from it in this term.
 //   - The election restriction may keep Ω's choice from winning. Another process then wins, takes no
 //     broadcasts, and yields once Ω's choice has its whole log.
 //   - A new leader appends a no-op (§8) only if it does not know that its whole log is committed. That

@@ -28,6 +28,18 @@ func (s *server) timeOut() {
 	}
 }
 
+// tellTerm sends the term to Ω's choice while an entry is undelivered, unless that process is known to be in
+// this term. It may still lead an earlier one. An idle leader sends nothing, so no refusal would depose it,
+// and an entry that a dead rival has committed would wait for the next broadcast.
+func (s *server) tellTerm() {
+	chosen := s.broadcast.Log().Leader()
+	informed := chosen == s.self || chosen == s.leader || chosen == s.Voted
+	undelivered := s.last() >= s.broadcast.Next()
+	if chosen != 0 && !informed && undelivered && s.out.Len() == 0 { // Ticks must not fill the outbox.
+		s.out.Send(chosen, Appended{s.Term, false, s.last()})
+	}
+}
+
 // stand begins an election (Fig. 2, candidates). Its own vote counts once it is durable.
 func (s *server) stand() {
 	if s.lags() {

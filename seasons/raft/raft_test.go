@@ -88,6 +88,61 @@ func TestAChoiceThatIsBehindLeadsAfterAnother(t *testing.T) {
 	require.Equal(t, roundTrip, c.Broadcast(2))
 }
 
+// setLinks breaks or mends the links between two processes.
+func setLinks(c *traffictest.Cluster, p, q process.ID, broken bool) {
+	c.Cut(p, q, broken)
+	c.Cut(q, p, broken)
+}
+
+// Ω trusts p1 throughout, except at p2. That one wins term 2 with p3, delivers a message, and dies before p3
+// hears of the commit. No broadcast follows.
+func TestAnIdleLeaderLearnsOfALaterTerm(t *testing.T) {
+	c := traffictest.Start(t, "raft", 3, seasons.DefaultOptions())
+	setLinks(c, 1, 2, true)
+	c.Pass(5 * time.Second)
+	c.Lose = func(_ process.ID, m process.Message) bool {
+		a, is := m.(raft.Append)
+		return is && a.Commit > 0
+	}
+	c.Send(2)
+	for c.Process(2).TOB().Next() == 1 {
+		require.Less(t, c.Now(), time.Minute, "p2 does not deliver")
+		c.Step()
+	}
+	setLinks(c, 2, 3, true)
+	c.Crash(2)
+	c.Lose = nil
+	require.Equal(t, register.Instance(1), c.Process(3).TOB().Next())
+	c.Pass(5 * time.Second)
+	require.Greater(t, c.Process(1).TOB().Next(), register.Instance(1))
+	require.Greater(t, c.Process(3).TOB().Next(), register.Instance(1))
+}
+
+// Only p1 has the last entry of its term. The next leader has committed its whole log, so it appends nothing
+// that would replace this entry.
+func TestAnEntryThatIsLeftOverEndsInSilence(t *testing.T) {
+	c := traffictest.Start(t, "raft", 3, seasons.DefaultOptions())
+	c.Broadcast(1)
+	c.Lose = func(_ process.ID, m process.Message) bool {
+		_, is := m.(raft.Append)
+		return is
+	}
+	c.Send(1)
+	c.Pass(roundTrip)
+	c.Crash(1)
+	c.Lose = nil
+	c.Pass(5 * time.Second)
+	for range 2 { // The second time, the leader has no reason of its own to send to p1.
+		c.Start(1)
+		c.Pass(5 * time.Second)
+		before := c.Bytes
+		c.Pass(time.Minute)
+		require.Equal(t, before, c.Bytes)
+		require.Equal(t, register.Instance(2), c.Process(1).TOB().Next())
+		c.Crash(1)
+	}
+}
+
 // The leader has dropped what p3 lacks. After the crash of p2, nothing commits without the log of p3.
 func TestAFollowerReturnsBehindTheLeadersBase(t *testing.T) {
 	o := seasons.DefaultOptions()

@@ -109,6 +109,7 @@ func (s *server) onAppend(from process.ID, m Append) {
 		s.out.Send(from, Appended{Term: s.Term})
 		return
 	}
+	s.leader = from
 	if s.votes, s.silence, s.refused = nil, 0, false; !s.trusted {
 		s.doublings = 0
 	}
@@ -162,6 +163,8 @@ func (s *server) onAppended(from process.ID, m Appended) {
 	if !m.OK {
 		if next := max(m.Index, f.match, s.Base) + 1; next < f.next {
 			s.probe(from, f, next)
+		} else if m.Index > s.last() { // From tellTerm. Those entries may stay for good, so it needs an answer.
+			s.send(from, f)
 		}
 		return
 	}

@@ -19,6 +19,7 @@ type server struct {
 	commit    index   // At least Base. The paper's lastApplied is TOB.Next − 1.
 	votes     map[process.ID]bool
 	followers map[process.ID]*follower // The leader is among them, for its own disk.
+	leader    process.ID               // The sender of this term's APPENDs, 0 before the first.
 
 	trusted   bool // Ω trusts this process.
 	refused   bool // It has refused a candidate for its log, and has seen no better one since.
@@ -73,6 +74,7 @@ func (s *server) tick() {
 		s.remind()
 	} else {
 		s.timeOut()
+		s.tellTerm()
 	}
 }
 
@@ -126,7 +128,8 @@ func (s *server) compact() {
 
 // enter makes this process a follower in a higher term.
 func (s *server) enter(term uint64, voted process.ID) {
-	s.Term, s.Voted, s.votes, s.followers = term, voted, nil, nil
+	s.Term, s.Voted, s.leader = term, voted, 0
+	s.votes, s.followers = nil, nil
 	s.save()
 }
 
