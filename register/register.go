@@ -35,7 +35,9 @@ type Array interface {
 	// write(k, v) has committed, that is v. So a message can announce a decision by its round, without the
 	// value.
 	Written(l Instance, k Round) (Value, bool)
-	// Highest is the highest instance that any operation has touched here, 0 if none.
+	// Highest is the highest instance that any operation has touched here, 0 if none. With stable storage it
+	// must survive a restart, for each copy that is stored and not forgotten. A leader learns by it of
+	// decisions whose deliveries were lost in crashes.
 	Highest() Instance
 	// Settle marks all instances below next as decided here. This process's operations on them end, and its
 	// copies of them stop answering: other processes learn these decisions from the broadcast. The

@@ -16,13 +16,18 @@ const (
 	late                   // Before the record is durable, but after all other events.
 	after                  // Once the record is durable, before the part is told so.
 	repeated               // As late, but each request has come again while its record was in flight.
+	resumed                // As repeated, but the first attempt goes on after the restart.
 	moments
 )
+
+// repeats reports whether requests arrive twice.
+func (m moment) repeats() bool { return m == repeated || m == resumed }
 
 func (m moment) String() string {
 	return [...]string{
 		"before it is durable", "before it is durable, at last", "once it is durable",
 		"before it is durable, after repeated requests",
+		"before it is durable, after repeated requests, and the attempt goes on",
 	}[m]
 }
 
@@ -75,7 +80,7 @@ func persistence(
 		s.Isolate(one...)
 		s.Attempt(first, 1, s.NextRound(first, number))
 		atOnce := when == before || when == after
-		s.doubling = when == repeated
+		s.doubling = when.repeats()
 		s.Run(func() bool { return c.victim != 0 && atOnce })
 		s.doubling = false
 		if c.victim == 0 || s.failed() {
@@ -84,6 +89,9 @@ func persistence(
 		s.Crash(c.victim)
 		c.n = all
 		s.Recover(c.victim)
+		if when == resumed { // It may commit by an answer that the victim has forgotten.
+			s.Run(nil)
+		}
 		s.Isolate(other...)
 		if up {
 			s.Attempt(last, 1, s.highestRound(last))
