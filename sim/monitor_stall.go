@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
 )
@@ -31,17 +32,21 @@ func (m *Monitor) stalled(property, format string, args ...any) {
 // stuck names the first obstacle to progress, and the parts to look at.
 func (m *Monitor) stuck() (hint string) {
 	var ahead, proposer process.ID
+	var highest register.Instance // That a process knows to have begun.
 	next, relaxed := m.seen.broadcast.next, m.seen.relaxed
 	for _, h := range m.world.hosts {
 		if p, up := h.actor.(*seasons.Process); up && m.counts(h.id) {
 			if m.keeps(h.id) && (ahead == 0 || next[h.id] > next[ahead]) {
 				ahead = h.id
 			}
-			if log := p.TOB().Log(); log.State(log.Next()) == tob.Proposing { // Later ones wait for it.
+			log := p.TOB().Log()
+			highest = max(highest, log.Highest())
+			if log.State(log.Next()) == tob.Proposing { // Later ones wait for it.
 				proposer = h.id
 			}
 		}
 	}
+	delivered := ahead != 0 && int(next[ahead]) <= len(m.seen.broadcast.batches)
 	switch p, behind := m.behind(); {
 	case ahead == 0, m.doubtLimits() != "": // The processes are unknown, or instances are still decided.
 	case !m.led():
@@ -53,6 +58,9 @@ func (m *Monitor) stuck() (hint string) {
 			"and at retransmission", p, ahead)
 	case relaxed.proposeless:
 		hint = "; look at the part that calls tob.Log.Learn, and at retransmission"
+	case proposer == 0 && delivered && highest < next[ahead]:
+		hint = fmt.Sprintf("; no process knows that L%d has begun: look at Highest of the registers and of "+
+			"consensus, which must survive a restart", next[ahead])
 	case proposer == 0:
 		hint = fmt.Sprintf("; no process proposes in L%d: look at the sequencer, and at retransmission, "+
 			"which forwards messages", next[ahead])
@@ -63,7 +71,6 @@ func (m *Monitor) stuck() (hint string) {
 			"retransmission, and a sequencer that competes with it", proposer)
 	}
 	has := func(h *Host) bool { return h.up && m.keeps(h.id) && next[h.id] > next[ahead] }
-	delivered := ahead != 0 && int(next[ahead]) <= len(m.seen.broadcast.batches)
 	if delivered && !slices.ContainsFunc(m.world.hosts, has) {
 		hint = fmt.Sprintf("; crashes took all deliveries of L%d%s", next[ahead], hint)
 	}

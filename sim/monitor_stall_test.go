@@ -10,6 +10,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
@@ -36,6 +37,35 @@ func TestAVerdictSaysThatCrashesTookTheDeliveries(t *testing.T) {
 		}
 		return regular(h, parts)
 	}
+	require.ErrorContains(t, crashOfAll(t, v),
+		"; crashes took all deliveries of L1; no process proposes in L1: look at the sequencer")
+}
+
+// forgetful are registers whose Highest knows only of this incarnation's own operations.
+type forgetful struct {
+	register.Array
+	highest register.Instance
+}
+
+func (f *forgetful) Highest() register.Instance { return f.highest }
+
+func (f *forgetful) At(l register.Instance) register.Register {
+	f.highest = max(f.highest, l)
+	return f.Array.At(l)
+}
+
+func TestADecisionThatNoProcessKnowsOfNamesHighest(t *testing.T) {
+	v := seasons.Paxos()
+	regular := v.Registers
+	v.Registers = func(h seasons.Host, n retransmit.Net[register.Message], c register.Config) register.Array {
+		return &forgetful{Array: regular(h, n, c)}
+	}
+	require.ErrorContains(t, crashOfAll(t, v), "; no process knows that L1 has begun: look at Highest")
+}
+
+// crashOfAll is the violation of a calm run, at whose end all processes crash.
+func crashOfAll(t *testing.T, v seasons.Variant) *sim.Violation {
+	t.Helper()
 	s, _ := sim.Record(calm(v), 0)
 	s.Duration, s.Limits = 200*time.Millisecond, seasons.DefaultOptions().Limits
 	for p := process.ID(1); p <= 3; p++ {
@@ -44,7 +74,7 @@ func TestAVerdictSaysThatCrashesTookTheDeliveries(t *testing.T) {
 	}
 	found := s.Play(v, nil).Violation
 	require.NotNil(t, found)
-	require.ErrorContains(t, found, "; crashes took all deliveries of L1; no process")
+	return found
 }
 
 func TestTheAdviceToDeclareCopiesNamesItsPrice(t *testing.T) {
