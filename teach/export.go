@@ -2,6 +2,7 @@ package teach
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"iter"
 	"strings"
@@ -74,8 +75,13 @@ const mostSlides = 500
 func (r *Run) stills() (all []scene.Still, _ error) {
 	c := r.chart()
 	steps := c.columns[1 : c.of[r.At()]+1]
-	if len(steps) == 0 || len(steps) > mostSlides {
-		return nil, fmt.Errorf("%d steps: expected 1 to %d for slides", len(steps), mostSlides)
+	switch {
+	case len(steps) == 0:
+		return nil, errors.New("nothing has happened yet, so there are no steps for slides: " +
+			"let the run go on first, or export this moment as a slide")
+	case len(steps) > mostSlides:
+		return nil, fmt.Errorf("the run has %d steps: expected at most %d for slides; "+
+			"go back to an earlier event", len(steps), mostSlides)
 	}
 	f := r.fork(true)
 	for _, step := range steps {

@@ -19,7 +19,7 @@ func TestAStoryHasASlideForEachSentence(t *testing.T) {
 
 func TestAFreeRunHasASlideForEachStep(t *testing.T) {
 	d := open(t, "crash-stop consensus")
-	require.Contains(t, d.try(teach.Request{Op: "export", Text: "slides"}).Notice, "0 steps")
+	require.Contains(t, d.try(teach.Request{Op: "export", Text: "slides"}).Notice, "nothing has happened yet")
 	d.orders("p1 proposes X")
 	d.do("onward", "")
 	before := d.Event
