@@ -168,8 +168,8 @@ func (s *Session) mayRecover(p process.ID) error {
 	case s.world.Host(p).up:
 		return fmt.Errorf("%v is up: expected a process that has crashed", p)
 	case !of.recovers:
-		return fmt.Errorf("%s assumes that a crashed process never runs again: take paxos to recover %v",
-			of.name, p)
+		return fmt.Errorf("%s, unlike paxos, assumes that a crashed process never runs again: "+
+			"go back to before the crash of %v", of.name, p)
 	}
 	return nil
 }
@@ -178,8 +178,8 @@ func (s *Session) mayCrash(p process.ID) error {
 	if s.player.mayCrash(p) {
 		return nil
 	}
-	return fmt.Errorf("%s assumes that no more processes crash: cut the links of %v, or take paxos",
-		s.player.plan.name, p)
+	return fmt.Errorf("%s, unlike paxos, assumes that no more processes crash: "+
+		"lose the messages of %v instead", s.player.plan.name, p)
 }
 
 func (s *Session) mayLie(p process.ID) error {

@@ -111,6 +111,9 @@ func amended(text, list string, words []string) string {
 func (r *Run) rules(text string, inStory bool) string {
 	words := r.seasons()
 	hidesStorage := inStory && slices.Contains(words, "fall") && slices.Contains(words, "winter")
+	if hidesStorage {
+		words = slices.DeleteFunc(words, func(word string) bool { return word == "winter" })
+	}
 	if hidesStorage || slices.Contains(words, "stop") {
 		text = strings.Replace(text, fsyncLine, memoryLine, 1)
 	}

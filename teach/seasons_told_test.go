@@ -113,3 +113,23 @@ func TestARegisterHasOnlyTheRulesOfACopy(t *testing.T) {
 		assert.Contains(t, []string{"Copy", "Acceptor"}, line.Role, line.Text)
 	}
 }
+
+// The plan 45 shows these stories, which run without disks, around a slide with the rules of Paxos.
+func TestAStoryWithoutDisksHasTheRulesOfTheSlide(t *testing.T) {
+	slide := open(t, "paxos consensus").Algorithm.Lines
+	panel := atStep(t, "no-failure", 1).Algorithm.Lines
+	require.Len(t, panel, len(slide))
+	for n, line := range slide {
+		assert.True(t, strings.HasPrefix(panel[n].Text, line.Text), "rule %d: %s", n+1, panel[n].Text)
+	}
+	assert.Contains(t, panel[len(panel)-1].Text, "a crashed copy stays silent")
+}
+
+// A story has no menu of variants, and need not have that of the links.
+func TestARefusedCrashAdvisesOnlyWhatAStoryOffers(t *testing.T) {
+	d := atStep(t, "no-failure", 1)
+	d.orders("p3 crashes")
+	refusal := func(order string) string { return d.try(teach.Request{Op: "order", Text: order}).Notice }
+	assert.Regexp(t, "no more processes crash: lose the messages of p2 instead$", refusal("p2 crashes"))
+	assert.Regexp(t, "never runs again: go back to before the crash of p3$", refusal("p3 recovers"))
+}
