@@ -27,6 +27,9 @@ type Moment struct {
 	Text  string `json:"text"`
 }
 
+// causeRole is that of the moment which has led to a violation.
+const causeRole = "The cause"
+
 // Promise gives a property a short name, and says in a sentence what it promises. An unknown property has its
 // name for both.
 func Promise(property string) (short, sentence string) {
@@ -127,7 +130,7 @@ func (r *Run) worded(p sim.Property) Property {
 	}
 	reason := r.reason(p)
 	if shown.Reason = say(reason.Text); reason.Cause >= 0 {
-		moment("The cause", r.eventOf(reason.Cause))
+		moment(causeRole, r.eventOf(reason.Cause))
 	}
 	moment("The violation", p.Event)
 	return shown

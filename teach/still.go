@@ -1,10 +1,13 @@
 package teach
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach/scene"
 )
@@ -51,6 +54,19 @@ func (d *Desk) still() scene.Still {
 	return s
 }
 
+// verdict states the fall of a property, and finds the column of its cause.
+func (r *Run) verdict(fallen sim.Property) (text string, cause int) {
+	p := r.worded(fallen)
+	text = fmt.Sprintf("The property *%s* has fallen. %s", p.Short, cmp.Or(p.Reason, p.Detail))
+	event := fallen.Event
+	for _, m := range p.Moments {
+		if m.Role == causeRole {
+			event = m.Event
+		}
+	}
+	return text, r.chart().depth[event]
+}
+
 // still is the present event, with its sentence. The events after from are the ones of interest.
 func (r *Run) still(from int, marks []string) scene.Still {
 	c, cards, record := r.chart(), r.cards(), r.recorded(0, r.At(), nil)
@@ -61,6 +77,9 @@ func (r *Run) still(from int, marks []string) scene.Still {
 	s := scene.Still{
 		Title: r.subject.Variant.Name, Text: r.sentence(r.At()), Scene: r.stage(cards, ballots),
 		From: slices.Max(c.depth[:min(from, r.At())+1]), Now: record.Now,
+	}
+	if fallen := r.gravest(); fallen != nil {
+		s.Verdict, s.Cause = r.verdict(*fallen)
 	}
 	if grids := r.grids(l, ballots); len(grids) > 0 {
 		s.Grid = &grids[0]

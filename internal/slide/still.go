@@ -11,10 +11,20 @@ func New(title, text string) (*Page, Area) {
 	return p, Area{Margin, top, Width - 2*Margin, Height - top - bottom}
 }
 
-// Of makes the slide of a still.
+// Of makes the slide of a still. It states the verdict, if there is one, and keeps its cause in sight.
 func Of(s scene.Still) *Page {
+	const verdictHeight = 46
+	const mostColumns = 24 // With more, only the verdict can tell of the cause.
 	p, below := New(s.Title, s.Text)
-	p.Still(below, s)
+	s = cropped(s)
+	if s.Verdict != "" {
+		below.H -= verdictHeight / 2
+		p.Paragraph(Area{below.X, below.Y + below.H + 4, below.W, verdictHeight}, Style{17, Bad, false}, s.Verdict)
+		if s.Now-s.Cause < mostColumns {
+			s.From = min(s.From, max(0, s.Cause-1))
+		}
+	}
+	p.runs(below, s)
 	return p
 }
 
@@ -27,14 +37,24 @@ func Picture(s scene.Still) *Page {
 }
 
 // Still draws the runs of a still into an area.
-func (p *Page) Still(a Area, s scene.Still) {
-	const gridWidth, gap = 236, 20
-	const besideGrid, alone = 6, 9 // More columns make the labels tiny.
+func (p *Page) Still(a Area, s scene.Still) { p.runs(a, cropped(s)) }
+
+// So many columns fit beside a grid, and without one. More make the labels tiny.
+const besideGrid, alone = 6, 9
+
+// cropped lets a still with too many columns begin at a later call.
+func cropped(s scene.Still) scene.Still {
 	for _, t := range s.Turns {
 		if t.Kind == "call" && s.Now-s.From > alone {
 			s.From = max(s.From, t.Column)
 		}
 	}
+	return s
+}
+
+// runs is Still, with all columns from Still.From on.
+func (p *Page) runs(a Area, s scene.Still) {
+	const gridWidth, gap = 236, 20
 	switch {
 	case len(s.Beside) > 0:
 		p.beside(a, s.Beside)

@@ -13,6 +13,11 @@ type Still struct {
 	Turns     []Turn
 	Delays    []Delay
 
+	// Verdict names the gravest property that has fallen, and says why. It is empty if none has.
+	// Cause is then the column of the event that has led to the violation, such as a crash.
+	Verdict string
+	Cause   int
+
 	// Beside has the runs that are compared, each with its name as the title. They replace the run.
 	Beside []Still
 }
