@@ -47,7 +47,7 @@ func (e *Exam) judgeService(o Options) Result {
 		Verdict: teach.Verdict{
 			Title: title(e.lab, "not passed"), Text: lead + "\n\n" + f.Text,
 			Question: f.Question, Hints: f.Hints,
-			Output: strings.Trim(f.Output+"\n"+ownFrames(f.Stack), "\n"),
+			Output: strings.Trim(f.Output+"\n\n"+ownFrames(f.Stack), "\n"),
 		},
 		Picture: Fitted(f.Picture),
 	}

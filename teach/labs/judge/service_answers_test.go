@@ -106,18 +106,19 @@ var wrongStores = []store{
 		`The host refuses a Send to the ID 0\. .*store\.go:\d+`,
 	},
 	{"reply to a server", with("Reply(e.Client,", "Reply(1,"), 0, "The host refuses a Reply to the ID 1"},
+	{"no Done", with(storeMatch, "false"), 0, "but has not called Done"},
 	{"flood", with(storePropose, "for { "+storePropose+" }"), 0, "The host refuses a flood"},
 	{
 		"trivial", with(storeIsNew, "{", storeRetry, "", storeMatch, "true"), 10,
 		"NEVER gets.*times out",
 	},
-	{"safe but dead", with(storeRetry, ""), 10, "The client has sent nothing"},
+	{"safe but dead", with(storeRetry, ""), 10, "the client has sent nothing"},
 	{"no table", with(storeIsNew, "{"), 20, `"a1;" twice, but it was appended only once.*p4 NEVER gets`},
 	{"new number for a retry", with(storeRotate, "c.request.Seq++\n"+storeRotate), 20, "appended only once"},
 	{
 		"no answer to a retry", with(storeWaits, "if fresh && s.waiting[e.Client] == e.Seq {",
 			storeIsNew, "fresh := e.Seq > s.state.Last[e.Client].Seq; if fresh {"),
-		20, "have sent no reply.*p4 NEVER gets",
+		20, "none has replied.*p4 NEVER gets",
 	},
 	{
 		"equal calls are one", with(storeNumber, "if !op.Append || op != c.request.Op { "+storeNumber+" }"), 20,
@@ -133,7 +134,7 @@ var wrongStores = []store{
 	{"one server", with(storeRotate, ""), 50, "has asked only p1, which has been (down|cut off)"},
 	{
 		"each request is proposed once", with(storeWait, fromTable+"if s.waiting[from] >= r.Seq { return }\n"+
-			storeWait), 50, "have sent no reply",
+			storeWait), 50, "none has replied",
 	},
 	{
 		"local read", with(storeWait, "if !r.Op.Append { "+localRead+" }\n"+storeWait), 60,
@@ -153,7 +154,7 @@ var wrongStores = []store{
 	{
 		"nil table after a restore",
 		with(storeRestore, "{ s.state = State{Values: snapshot.(State).Values} }"), 75,
-		`Your code panics.*nil map\nstore\.go:\d+`,
+		`Your code panics.*nil map\s+store\.go:\d+`,
 	},
 	{"host in the snapshot", with(storeTake, "{ return s }"), 75, "The host refuses a snapshot that contains a host"},
 	{"all results", keptResults(""), 90, `server p1 has grown.*Server\.state\.All`},

@@ -54,7 +54,7 @@ func TestStores(t *testing.T) {
 	}
 	files, err := l.Files()
 	require.NoError(t, err)
-	skeleton := store{name: "skeleton", names: "The client has sent nothing"}
+	skeleton := store{name: "skeleton", names: "Nothing of this call was lost.*none has replied"}
 	run(skeleton, string(files[l.File]), skeleton.check)
 	p.build(t)
 }

@@ -123,14 +123,16 @@ func (parts *Parts) explain(failed *run, o Options) *Failure {
 	return r.failure(o.Explain)
 }
 
-// shorter looks for a failing run of the same stage that has fewer events to show. It begins with the fewest
-// calls, and ends with the first number of calls that is enough for a failure.
+// shorter looks for a run of the same stage with the same kind of flaw, and with fewer events to show. It
+// begins with the fewest calls, and ends when the best run is short enough.
 func (parts *Parts) shorter(best *run, pulse func()) *run {
-	const tries = 100
+	const tries, enough = 200, 20
+	if best.flaw.refused && best.sent > mostAtOnce {
+		return best // A flood is slow to repeat.
+	}
 	p, fewest := best.plan, len(best.relevant())
-	for _, calls := range [][]int{{1}, {2}, {1, 1}, {2, 2}, {3, 3}, {3, 3, 3}} {
+	for _, calls := range [][]int{{1}, {2}, {1, 1}, {3}, {2, 2}, {3, 3}} {
 		p.calls = calls
-		found := false
 		for range tries {
 			pulse()
 			p.seed++
@@ -138,16 +140,15 @@ func (parts *Parts) shorter(best *run, pulse func()) *run {
 			if r.flaw == nil || r.flaw.question != best.flaw.question {
 				continue
 			}
-			found = true
 			events := len(r.relevant())
 			if events < fewest {
 				best, fewest = r, events
 			}
-			if r.flaw.refused { // A flood is slow to repeat, and no shorter in another run.
-				break
+			if r.flaw.stuck && events <= enough/2 { // Such runs are long, so the first short one must do.
+				return best
 			}
 		}
-		if found {
+		if fewest <= enough && len(best.calls) <= len(calls) {
 			break
 		}
 	}

@@ -31,7 +31,10 @@ func (r *run) failure(drawn bool) *Failure {
 	}
 	failure := &Failure{
 		Stage: r.stage, Text: f.text, Question: f.question, Hints: f.hints, Stack: f.stack,
-		Output: strings.Join(lines, "\n") + "\n\n" + f.detail,
+		Output: strings.Join(lines, "\n"),
+	}
+	if f.detail != "" {
+		failure.Output += "\n\n" + f.detail
 	}
 	if drawn && len(shown) > 0 {
 		failure.Picture = r.picture(headline, shown)
