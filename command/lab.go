@@ -14,8 +14,9 @@ func newLabCommand(p cli.Program) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "lab",
 		Short: "Write a part of Paxos yourself, and have it judged or graded",
-		Long: `In a lab you write a part of Paxos, or break one. The part's conformance suite
-judges your work. Without a command, this lists the labs. The numbered labs need Go.
+		Long: `In a lab you write a part of Paxos, break one, or build a service on the log.
+A test suite judges your work. Without a command, this lists the labs.
+The numbered labs need Go.
 The lab log is a term project: a whole replicated log, in any language.`,
 		Example: `  paxon lab
   paxon lab start 2 ~/lab2

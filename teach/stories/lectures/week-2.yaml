@@ -5,7 +5,7 @@ summary: >
 before: >
   The first week, with labs 2 and 3. Chapters 9 to 13 of Learn: the leader, Multi-Paxos and Raft.
 after: >
-  The term project, a whole log in any language: paxon lab start log. Or labs 5 and 10, about five hours.
+  The term project, a whole log in any language: paxon lab start log. Or labs 5, 10 and 11, about eight hours.
 parts:
   - slides: algorithm
     minutes: 4
