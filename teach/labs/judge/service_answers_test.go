@@ -43,7 +43,8 @@ func keptResults(line string) []string {
 
 // markedReads keeps a Get out of the log. The server reads when it applies a marker that meets the condition.
 func markedReads(condition string) []string {
-	return with("// Server is one", "type marker struct { client process.ID; seq uint64 }\n\n// Server is one",
+	return with(
+		"// Server is one", "type marker struct { client process.ID; seq uint64 }\n\n// Server is one",
 		storeFields, storeFields+"reads map[process.ID]Request\n",
 		"state: state,", "state: state, reads: map[process.ID]Request{},",
 		storeWait, "if !r.Op.Append { s.reads[from] = r; s.host.Propose(marker{from, r.Seq}); return }\n"+
@@ -85,11 +86,13 @@ var rightStores = []store{
 	{name: "the client polls the table", changes: with(storeWait, fromTable, storeWaits, "if false {")},
 	{name: "the entry names the server that answers", changes: with(
 		"\tClient process.ID\n", "\tClient, Via process.ID\n", storeWait, "",
-		storePropose, "s.host.Propose(Entry{from, s.host.Self(), r})", storeWaits, "if e.Via == s.host.Self() {")},
+		storePropose, "s.host.Propose(Entry{from, s.host.Self(), r})",
+		storeWaits, "if e.Via == s.host.Self() {")},
 	{name: "each entry has all waiting requests", changes: with(
 		storeImport, `import ("maps"; "slices"`, storeFields, storeFields+"open map[process.ID]Entry\n",
 		"state: state,", "state: state, open: map[process.ID]Entry{},",
-		storePropose, "if r.Seq >= s.open[from].Seq { s.open[from] = Entry{from, r} }; s.host.Propose(s.open)",
+		storePropose, "if r.Seq >= s.open[from].Seq { s.open[from] = Entry{from, r} }\n"+
+			"s.host.Propose(s.open)",
 		storeApply, `batch := entry.(map[process.ID]Entry)
 			for _, client := range slices.Sorted(maps.Keys(batch)) { s.execute(batch[client]) }
 		}
@@ -100,7 +103,10 @@ var rightStores = []store{
 
 // wrongStores are in the order of the stages at which they fall.
 var wrongStores = []store{
-	{"no log", with(storePropose, "s.Apply(Entry{from, r})", storeRotate, ""), 0, "RESTARTS with empty memory"},
+	{
+		"no log", with(storePropose, "s.Apply(Entry{from, r})", storeRotate, ""), 0,
+		"RESTARTS with empty memory",
+	},
 	{
 		"server 0", with("server: 1", "server: 0"), 0,
 		`The host refuses a Send to the ID 0\. .*store\.go:\d+`,
@@ -121,16 +127,17 @@ var wrongStores = []store{
 		20, "none has replied.*p4 NEVER gets",
 	},
 	{
-		"equal calls are one", with(storeNumber, "if !op.Append || op != c.request.Op { "+storeNumber+" }"), 20,
-		"appended twice, but the value contains it only once",
+		"equal calls are one", with(storeNumber, "if !op.Append || op != c.request.Op { "+storeNumber+" }"),
+		20, "appended twice, but the value contains it only once",
 	},
 	{
 		"present value for a retry",
-		with(storeAnswer, "s.host.Reply(e.Client, Reply{e.Seq, s.state.Values[e.Op.Key]})"), 35, "must end with",
+		with(storeAnswer, "s.host.Reply(e.Client, Reply{e.Seq, s.state.Values[e.Op.Key]})"), 35,
+		"must end with",
 	},
-	{"table at the receiver", with(storeIsNew, "{", storeWait, fromTable+storeWait), 40, "appended only once"},
+	{"table at the receiver", with(storeIsNew, "{", storeWait, fromTable+storeWait), 40, "only once"},
 	{"any reply", with(storeMatch, "true"), 40, "must end with|nobody has appended|only once"},
-	{"only the last number is known", with("e.Seq > s.state", "e.Seq != s.state"), 40, "DUPLICATE|DELAYED|LATE"},
+	{"an older number is new", with("e.Seq > s.state", "e.Seq != s.state"), 40, "DUPLICATE|DELAYED|LATE"},
 	{"one server", with(storeRotate, ""), 50, "has asked only p1, which has been (down|cut off)"},
 	{
 		"each request is proposed once", with(storeWait, fromTable+"if s.waiting[from] >= r.Seq { return }\n"+
@@ -143,7 +150,8 @@ var wrongStores = []store{
 	{"read at any marker of the client", markedReads("r.Seq > 0"), 60, "had ended before the second began"},
 	{
 		"snapshot without the table",
-		with(storeTake, "{ return s.state.Values }", storeRestore, "{ s.state.Values = snapshot.(map[string]string) }"),
+		with(storeTake, "{ return s.state.Values }",
+			storeRestore, "{ s.state.Values = snapshot.(map[string]string) }"),
 		75, `RESTORES.*\n\nServer\.state\.Last\n  after Apply: +\{p4:\{Seq:1 [^\n]*\n  after Restore: +\{\}$`,
 	},
 	{
@@ -156,11 +164,12 @@ var wrongStores = []store{
 		with(storeRestore, "{ s.state = State{Values: snapshot.(State).Values} }"), 75,
 		`Your code panics.*nil map\s+store\.go:\d+`,
 	},
-	{"host in the snapshot", with(storeTake, "{ return s }"), 75, "The host refuses a snapshot that contains a host"},
+	{"host in the snapshot", with(storeTake, "{ return s }"), 75, "refuses a snapshot that contains a host"},
 	{"all results", keptResults(""), 90, `server p1 has grown.*Server\.state\.All`},
 	{
 		"all requests of a client", with(storeClient, storeClient+"old []uint64\n",
-			storeNumber, storeNumber+"\nc.old = append(c.old, c.request.Seq)"), 90, `client p4 has grown.*Client\.old`,
+			storeNumber, storeNumber+"\nc.old = append(c.old, c.request.Seq)"), 90,
+		`client p4 has grown.*Client\.old`,
 	},
 	{
 		"silent clients are forgotten", with(storeTable, storeTable+"\nEntries int; Heard [7]int",

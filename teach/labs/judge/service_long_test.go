@@ -40,7 +40,9 @@ func TestStores(t *testing.T) {
 			check(t, results[0])
 		})
 	}
-	source := func(s store) string { return answer{lab: l.Number, name: s.name, changes: s.changes}.source(t) }
+	source := func(s store) string {
+		return answer{lab: l.Number, name: s.name, changes: s.changes}.source(t)
+	}
 	for _, s := range rightStores {
 		s.points = 100
 		run(s, source(s), func(t *testing.T, r judge.Result) {
@@ -80,7 +82,7 @@ func (s store) check(t *testing.T, r judge.Result) {
 		assert.NotContains(t, v.Text+v.Output, "panic")
 	}
 	if strings.Contains(v.Text, "has no answer") {
-		assert.LessOrEqual(t, strings.Count(v.Output, "times out"), 4)
+		assert.LessOrEqual(t, strings.Count(v.Output, "times out"), 6)
 	}
 	if !strings.Contains(v.Text, "has grown") {
 		assert.Contains(t, r.Picture, `width="100%" height="100%" viewBox=`)

@@ -32,7 +32,7 @@ type Server interface {
 	// Apply takes the next entry of the log. After a restart, the entries that follow the server's snapshot
 	// come again, or all entries if it has none.
 	Apply(entry any)
-	// Snapshot returns the state that takes the place of all entries so far. It may be called after any Apply.
+	// Snapshot returns the state that takes the place of all entries so far. It may follow any Apply.
 	Snapshot() any
 	// Restore takes a snapshot of any server, in place of the entries that it covers. It is called after a
 	// restart, and on a running server that has fallen behind.
@@ -43,8 +43,8 @@ type Server interface {
 type ServerHost interface {
 	// Self is the ID of this server.
 	Self() process.ID
-	// Propose offers an entry to the log. All servers apply it once, or none does. Two equal proposals are two
-	// entries.
+	// Propose offers an entry to the log. All servers apply it once, or none does. Two equal proposals are
+	// two entries.
 	Propose(entry any)
 	// Reply sends a message to a client. Any server may do that in any handler.
 	Reply(to process.ID, m any)

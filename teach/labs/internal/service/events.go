@@ -22,6 +22,7 @@ const (
 	loses  // The network loses a message.
 	misses // A message comes to a server that is down.
 	proposes
+	wastes    // A proposal is lost.
 	applies   // For the first time at any server.
 	reapplies // Some server has applied the entry before.
 	restores
@@ -64,12 +65,12 @@ func (e event) label() string {
 	switch e.kind {
 	case acts:
 		return e.text + " " + e.data()
-	case receives, loses, misses:
+	case sends, receives, loses, misses:
 		return fmt.Sprint(e.text, " ", e.from)
 	case applies, reapplies:
 		return fmt.Sprint("applies entry ", e.entry)
 	case restores:
-		return fmt.Sprintf("RESTORES the snapshot of %v after entry %d", e.from, e.entry)
+		return fmt.Sprintf("RESTORES %v's snapshot of entry %d", e.from, e.entry)
 	default:
 		return e.text
 	}
@@ -81,7 +82,7 @@ func (e event) String() string {
 	switch e.kind {
 	case gap:
 		return fmt.Sprintf("%10s", "...")
-	case receives, loses, misses, applies, restores:
+	case sends, receives, loses, misses, applies, restores:
 		return line + ": " + e.data()
 	default:
 		return line
@@ -105,8 +106,14 @@ func (r *run) relevant() (events []event) {
 	if r.measured && r.flaw.calls == nil {
 		return nil // No call is to blame for the memory.
 	}
+	ended := map[uint64]bool{}
 	for _, e := range r.events {
-		if e.kind != sends && (e.cause == nil || e.kind == applies || r.flaw.blames(e)) {
+		ended[e.message] = e.kind != sends
+	}
+	for _, e := range r.events {
+		switch {
+		case e.kind == sends && ended[e.message]: // The line of its arrival or loss tells it.
+		case e.cause == nil || e.kind == applies || r.flaw.blames(e):
 			events = append(events, e)
 		}
 	}

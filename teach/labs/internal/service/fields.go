@@ -126,8 +126,8 @@ func (seen visits) size(v reflect.Value, depth int) (items int) {
 	case reflect.Pointer, reflect.Interface:
 		return seen.size(v.Elem(), depth+1)
 	case reflect.Struct:
-		for n := range v.NumField() {
-			items += seen.size(v.Field(n), depth+1)
+		for _, inner := range v.Fields() {
+			items += seen.size(inner, depth+1)
 		}
 	case reflect.Slice, reflect.Array:
 		for n := range v.Len() {

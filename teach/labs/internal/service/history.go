@@ -64,7 +64,7 @@ func (h *history) end(c *call, result string, now time.Duration) *flaw {
 
 const (
 	whoseQuestion = "Which call does this answer belong to, and when was it computed?"
-	whoseHint     = "An answer must be the result of its own call, from the moment when that call took effect."
+	whoseHint     = "An answer must be the result of its own call, from the moment when it took effect."
 )
 
 // checkPieces compares a result with the Appends that were called.

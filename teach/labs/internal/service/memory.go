@@ -19,8 +19,8 @@ type holder struct {
 func (r *run) holders() (all []holder) {
 	for _, s := range r.servers {
 		taken := s.part.Snapshot() // It comes first, because a part may tidy up for it.
-		all = append(all, holder{fmt.Sprint("server ", s.id), s.part})
-		all = append(all, holder{fmt.Sprint("the snapshot of ", s.id), taken})
+		all = append(all, holder{fmt.Sprint("server ", s.id), s.part},
+			holder{fmt.Sprint("the snapshot of ", s.id), taken})
 	}
 	for _, c := range r.clients {
 		all = append(all, holder{fmt.Sprint("client ", c.id), c.part})

@@ -197,14 +197,14 @@ func (r *run) carry(from, to process.ID, m any, lossy int, receive func(m any)) 
 	arrive := func(delay time.Duration, remark string) {
 		r.world.At(delay, func() {
 			if to <= kit.Servers && !r.world.Host(to).Up() {
-				r.note(e.as(misses, "is down, and misses from"))
+				r.note(e.as(misses, "is down, and NEVER gets from"))
 				return
 			}
 			r.note(e.as(receives, "gets "+remark+"from"))
 			r.handle(to, p.cause, func() { receive(r.cloned("a message", p.value)) })
 		})
 	}
-	r.note(e.as(sends, ""))
+	r.note(e.as(sends, "still WAITS for a message from"))
 	switch {
 	case r.strikes(lossy, 25):
 		r.note(e.as(loses, "NEVER gets from"))

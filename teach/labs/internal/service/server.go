@@ -54,7 +54,7 @@ func (s *server) build(h *sim.Host) sim.Actor {
 	o.Omega = omega.Config{Interval: timeout / 4, Timeout: timeout, MaxTimeout: timeout}
 	o.Retransmit.Interval, o.Retransmit.MaxInterval = timeout/2, timeout
 	offer := h.Offer()
-	offer.Deliver = func(register.Instance, register.Value) {} // The server reads the history at its own pace.
+	offer.Deliver = func(register.Instance, register.Value) {} // The server follows at its own pace.
 	s.boot()
 	return serving{seasons.Paxos().Build(offer, o), s}
 }
@@ -69,7 +69,7 @@ func (s *server) Reply(to process.ID, m any) {
 		return
 	}
 	if to <= kit.Servers || to > process.ID(kit.Servers+len(r.calls)) {
-		r.refuse("Reply takes the ID that OnRequest has got. Servers talk to each other only through the log.",
+		r.refuse("Reply takes the ID that OnRequest has got. Servers communicate only through the log.",
 			"a Reply to the ID %d, which is no client.", uint32(to))
 	}
 	r.carry(s.id, to, m, lostReplies, func(m any) { r.clients[to-kit.Servers-1].part.OnReply(s.id, m) })
@@ -87,10 +87,10 @@ func (s *server) Propose(entry any) {
 	var delay time.Duration
 	switch {
 	case r.strikes(failingServers, 10):
-		r.note(e.as(proposes, "proposes, but the proposal is LOST"))
+		r.note(e.as(wastes, "proposes, but that is LOST"))
 		return
 	case r.strikes(lateDuplicates, 20):
-		r.note(e.as(proposes, "proposes, but the proposal is DELAYED"))
+		r.note(e.as(proposes, "proposes, but that is DELAYED"))
 		delay = r.upTo(3 * timeout)
 	default:
 		r.note(e.as(proposes, "proposes"))

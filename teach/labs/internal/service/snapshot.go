@@ -28,9 +28,9 @@ func (r *run) pointAtSnapshot() {
 		if len(lost) == 0 {
 			continue
 		}
-		r.flaw.text += fmt.Sprintf("\n\nAt %s, %v has restored a snapshot in place of the log up to entry %d. "+
-			"That does not give it the state that applying those entries gives. The fields that differ are "+
-			"below the events.", millis(e.time), e.at, e.after)
+		r.flaw.text += fmt.Sprintf("\n\nAt %s, %v has restored a snapshot in place of the log up to "+
+			"entry %d. That does not give it the state that applying those entries gives. "+
+			"The fields that differ are below the events.", millis(e.time), e.at, e.after)
 		r.flaw.detail = strings.Join(lost, "\n")
 		r.flaw.asks("Does Snapshot return these fields, and does Restore replace them?",
 			"A snapshot stands for entries that the server never sees. It needs all that Apply remembers.")

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"paxon/process"
 )
 
 // traffic counts what has happened to the messages of a client.
@@ -55,7 +57,8 @@ func (r *run) stuckFlaw(c *call) *flaw {
 			r.doomed, r.servers[r.doomed-1].away)
 		return f.asks("Who else could answer?", "Any server can propose, and one may never return.")
 	case t.replies == 0:
-		f.text += fmt.Sprintf("A working server has got the request %s, but none has replied.", often(t.arrived))
+		f.text += fmt.Sprintf("A working server has got the request %s, but none has replied.",
+			often(t.arrived))
 		return f.asks("Which of your lines should reply to the last request, and why does it not?",
 			"OnRequest proposes an entry, and Apply replies when that entry comes out of the log.",
 			"The first proposal or the first reply may be lost. So a retry needs an answer, too.")
@@ -76,20 +79,37 @@ func withoutRepeats(events []event, stuck *call) (kept []event) {
 		last := len(attempts) - 1
 		attempts[last] = append(attempts[last], e)
 	}
-	seen := map[kind]bool{timesOut: true}
+	seen := map[step]bool{{kind: timesOut}: true}
+	isOwn := func(e event) bool { return e.cause == stuck }
+	isNew := func(e event) bool { return isOwn(e) && !seen[stepOf(e)] }
+	skipping := false
 	for n, attempt := range attempts {
-		isNew := func(e event) bool { return e.cause == stuck && !seen[e.kind] }
-		if n > 0 && n < len(attempts)-1 && !slices.ContainsFunc(attempt, isNew) {
-			attempt = slices.DeleteFunc(attempt, func(e event) bool { return e.cause == stuck })
-			kept = append(withGap(kept), attempt...)
-			continue
+		repeats := n > 0 && n < len(attempts)-1 && !slices.ContainsFunc(attempt, isNew)
+		if repeats && !skipping {
+			kept = withGap(kept)
 		}
+		skipping = repeats
 		for _, e := range attempt {
-			if e.cause == stuck {
-				seen[e.kind] = true
+			if isOwn(e) {
+				seen[stepOf(e)] = true
+			}
+			if !repeats || !isOwn(e) {
+				kept = append(kept, e)
 			}
 		}
-		kept = append(kept, attempt...)
 	}
 	return kept
+}
+
+// step is what makes an event of an attempt new.
+type step struct {
+	kind kind
+	at   process.ID // Only for a lost proposal, which each server must get over by itself.
+}
+
+func stepOf(e event) step {
+	if e.kind == wastes {
+		return step{e.kind, e.at}
+	}
+	return step{kind: e.kind}
 }
