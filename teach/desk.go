@@ -95,7 +95,7 @@ func (d *Desk) handle(q Request) (reply Reply) {
 		reply.View = d.view()
 	}
 	if err != nil {
-		reply.Notice = d.style.words.Say(err.Error())
+		reply.Notice = err.Error()
 	}
 	return reply
 }
@@ -227,7 +227,7 @@ func (d *Desk) order(line string) error {
 	r := d.run
 	i, err := r.parse(line)
 	if err == nil {
-		err = r.session.Possible(i)
+		err = r.inWords(r.session.Possible(i))
 	}
 	if err != nil {
 		return err

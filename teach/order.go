@@ -210,8 +210,8 @@ func (r *Run) matching(pattern string) (found []sim.Coming, err error) {
 		others = append(others, describe(c))
 	}
 	if len(found) == 0 {
-		return nil, fmt.Errorf("no coming event is %.60q: expected one of: %s", pattern,
-			strings.Join(others, "; "))
+		return nil, r.inWords(fmt.Errorf("no coming event is %.60q: expected one of: %s", pattern,
+			strings.Join(others, "; ")))
 	}
 	return found, nil
 }

@@ -1,6 +1,7 @@
 package teach
 
 import (
+	"errors"
 	"strings"
 
 	"paxon/sim/tell"
@@ -8,6 +9,15 @@ import (
 
 // isFast says whether a round belongs to no process: it is a fast one.
 func isFast(round string) bool { return strings.HasPrefix(round, "0.p0.") }
+
+// inWords marks an error as one in the terms of the protocol, and puts it into the words of the run. Any other
+// error stays as it is: its "copy" may be a verb, and its "round" a part of an order that must be typed so.
+func (r *Run) inWords(err error) error {
+	if err == nil {
+		return nil
+	}
+	return errors.New(r.style.words.Say(err.Error()))
+}
 
 // plainly is chart.say for the stage and for sentences. It names the fast rounds. With the textbook's words
 // it also spells out the paper's signs, and the results of reads and writes.

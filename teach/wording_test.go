@@ -31,3 +31,17 @@ func TestAValueIsNotTranslated(t *testing.T) {
 		}
 	}
 }
+
+func TestANoticeSwapsOnlyTheTermsOfTheProtocol(t *testing.T) {
+	d := open(t, "paxos consensus", "p1 proposes X in round 2", "...")
+	d.do("words", "lamport")
+	d.orders("p2 proposes Y")
+	for _, c := range [][3]string{
+		{"visit", "run=paxos&level=all&n=x", "; copy the whole link again"},
+		{"order", "p1 sings", "P proposes VALUE in round N of instance N"},
+		{"order", "p1 proposes Z in round 1", "p1 has used ballot 2"},
+		{"order", "lose DECISION", "Prepare 3.p2.1 from p2 to p1"},
+	} {
+		require.Contains(t, d.try(teach.Request{Op: c[0], Text: c[1]}).Notice, c[2])
+	}
+}
