@@ -21,6 +21,9 @@ type File struct {
 	Text string `json:"text"`
 }
 
+var errEmptyRun = errors.New("nothing has happened yet, so there is nothing to draw: " +
+	"let the run go on first, or export this moment as a slide")
+
 // export makes files of the run up to the present event.
 func (d *Desk) export(kind string) ([]File, error) {
 	r, out := d.run, &strings.Builder{}
@@ -38,6 +41,9 @@ func (d *Desk) export(kind string) ([]File, error) {
 		}
 		return slides(r.stills())
 	case "diagram":
+		if r.At() == 0 {
+			return nil, errEmptyRun
+		}
 		o.Title = r.subject.Variant.Name
 		pages, err := draw.Pages(r.Events(), o)
 		return pictures("diagram.svg", pages, err)
@@ -77,8 +83,7 @@ func (r *Run) stills() (all []scene.Still, _ error) {
 	steps := c.columns[1 : c.of[r.At()]+1]
 	switch {
 	case len(steps) == 0:
-		return nil, errors.New("nothing has happened yet, so there are no steps for slides: " +
-			"let the run go on first, or export this moment as a slide")
+		return nil, errEmptyRun
 	case len(steps) > mostSlides:
 		return nil, fmt.Errorf("the run has %d steps: expected at most %d for slides; "+
 			"go back to an earlier event", len(steps), mostSlides)

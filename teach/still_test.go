@@ -26,7 +26,9 @@ func TestAStoryHasASlideForEachSentence(t *testing.T) {
 
 func TestAFreeRunHasASlideForEachStep(t *testing.T) {
 	d := open(t, "crash-stop consensus")
-	require.Contains(t, d.try(teach.Request{Op: "export", Text: "slides"}).Notice, "nothing has happened yet")
+	for _, kind := range []string{"slides", "diagram"} {
+		require.Contains(t, d.try(teach.Request{Op: "export", Text: kind}).Notice, "nothing has happened yet")
+	}
 	d.orders("p1 proposes X")
 	d.do("onward", "")
 	before := d.Event
