@@ -163,7 +163,7 @@ func (s *server) onAppended(from process.ID, m Appended) {
 	if !m.OK {
 		if next := max(m.Index, f.match, s.Base) + 1; next < f.next {
 			s.probe(from, f, next)
-		} else if m.Index > s.last() { // From tellTerm. Those entries may stay for good, so it needs an answer.
+		} else if m.Index > s.last() { // From tellTerm. Its surplus entries may stay, so it needs an answer.
 			s.send(from, f)
 		}
 		return

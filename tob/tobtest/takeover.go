@@ -98,7 +98,8 @@ func (d *duel) chooseSides(a conformance.Assumptions) {
 	proposers := d.stage.config.Variant.Roles.ProposersOf(all)
 	d.old = d.stage.leader()
 	d.rival = proposers[(slices.Index(proposers, d.old)+1)%len(proposers)]
-	rest := slices.DeleteFunc(slices.Clone(all), func(p process.ID) bool { return p == d.old || p == d.rival })
+	competes := func(p process.ID) bool { return p == d.old || p == d.rival }
+	rest := slices.DeleteFunc(slices.Clone(all), competes)
 	quorum := func(of process.ID) []process.ID {
 		some := []process.ID{of}
 		for _, p := range rest {
