@@ -8,11 +8,13 @@ type Content struct {
 	Lecture *Lecture `json:"lecture,omitempty"` // The main one.
 	// Lectures are all that the page can present, with the main one.
 	Lectures []Lecture `json:"lectures,omitempty"`
-	Papers   []Paper   `json:"papers,omitempty"`
+	Papers   []Paper   `json:"papers,omitempty"` // Those of the main one.
 	Labs     []Lab     `json:"labs,omitempty"`
 	Verdict  *Verdict  `json:"verdict,omitempty"` // The page opens on it.
 	// Start is the fragment that the page opens if its URL has none, and if there is no verdict.
 	Start string `json:"start,omitempty"`
+	// Words is the vocabulary of the slides and papers: "paper", or empty for the textbook's.
+	Words string `json:"words,omitempty"`
 }
 
 // Group is the stories on one subject.
@@ -98,6 +100,9 @@ type Lecture struct {
 	After   string `json:"after,omitempty"`   // The homework.
 	Parts   []Part `json:"parts"`
 	PDF     string `json:"pdf,omitempty"` // The file of its slides.
+	// Handout is the file of its handout, and Papers are all its files.
+	Handout string  `json:"handout,omitempty"`
+	Papers  []Paper `json:"papers,omitempty"`
 }
 
 // Part is a story in a lecture, or some slides without a run.

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
+	"paxon/sim/tell"
 	"paxon/teach"
 	"paxon/teach/scene"
 	"paxon/teach/stories"
@@ -18,8 +20,8 @@ const (
 	topicsFile = "slides.js" // The slides without a run, for the page.
 )
 
-// slidesOf is the PDF of a lecture that is not the main one.
-func slidesOf(lecture string) string { return "slides-" + lecture + ".pdf" }
+// fileOf names a file of a lecture that is not the main one, such as slides-45.pdf.
+func fileOf(lecture, file string) string { return strings.Replace(file, ".", "-"+lecture+".", 1) }
 
 // Course says how the files are made.
 type Course struct {
@@ -28,42 +30,61 @@ type Course struct {
 	Students bool
 }
 
-// Make returns the files, and the content that goes with them. Each lecture has its own slides. The other
-// files cover the main one.
+// Make returns the files, and the content that goes with them. Each lecture has its own slides, handout and
+// notes.
 func (c Course) Make(content teach.Content) (teach.Content, map[string][]byte, error) {
 	if c.Students {
 		content = withoutAnswers(content)
 	}
 	d := deck{Course: c, known: content.Stories, stills: map[string][]scene.Still{}}
-	main, slides, err := d.print(*content.Lecture, Slides)
+	files := map[string][]byte{topicsFile: c.topicsScript()}
+	main, err := d.publish(*content.Lecture, files, func(file string) string { return file })
 	if err != nil {
 		return content, nil, err
 	}
-	files, err := c.Papers(main, content.Stories) // The notes name the pages of the slides.
-	if err != nil {
-		return content, nil, err
-	}
-	files[Slides] = slides
 	content.Lecture, content.Lectures = &main, slices.Clone(content.Lectures)
 	for n, l := range content.Lectures {
-		if file := slidesOf(l.Name); l.Name == main.Name {
+		if l.Name == main.Name {
 			content.Lectures[n] = main
-		} else if content.Lectures[n], files[file], err = d.print(l, file); err != nil {
+			continue
+		}
+		content.Lectures[n], err = d.publish(l, files, func(file string) string { return fileOf(l.Name, file) })
+		if err != nil {
 			return content, nil, err
 		}
 	}
-	files[topicsFile] = c.topicsScript()
-	content.Papers = []teach.Paper{
-		{File: Slides, Title: "Slides", Text: main.Title + ", as a PDF."},
-		{File: Handout, Title: "Handout", Text: "The algorithm, the proof, the questions and the homework."},
-	}
-	if c.Students {
-		delete(files, Notes)
-	} else {
-		content.Papers = append(content.Papers,
-			teach.Paper{File: Notes, Title: "Notes", Text: "Times, advice, answers and solutions."})
+	content.Papers = main.Papers
+	if c.Words != tell.Lamport {
+		content.Words = string(tell.Paper)
 	}
 	return content, files, nil
+}
+
+// publish adds the files of a lecture under the names that named gives them, and returns the lecture that
+// lists them.
+func (d *deck) publish(
+	l teach.Lecture, files map[string][]byte, named func(file string) string,
+) (teach.Lecture, error) {
+	l, slides, err := d.print(l, named(Slides))
+	if err != nil {
+		return l, err
+	}
+	l.Handout = named(Handout)
+	papers, err := d.Papers(l, d.known) // The notes name the pages of the slides.
+	if err != nil {
+		return l, err
+	}
+	files[l.PDF], files[l.Handout] = slides, papers[Handout]
+	l.Papers = []teach.Paper{
+		{File: l.PDF, Title: "Slides", Text: l.Title + ", as a PDF."},
+		{File: l.Handout, Title: "Handout", Text: "The algorithm, the proof, the questions and the homework."},
+	}
+	if !d.Students {
+		files[named(Notes)] = papers[Notes]
+		l.Papers = append(l.Papers,
+			teach.Paper{File: named(Notes), Title: "Notes", Text: "Times, advice, answers and solutions."})
+	}
+	return l, nil
 }
 
 // topicsScript sets paxonSlides to the slides of each topic, as SVG.

@@ -28,12 +28,17 @@ type Printer struct {
 	URL string
 }
 
-// Address is that of a step of a story, from 1.
+// Address is that of a step of a story, from 1. It names the paper's words, because a page has the
+// textbook's unless it is told otherwise.
 func (p Printer) Address(s teach.Story, step int) string {
 	if step == 1 {
 		step = 0
 	}
-	return cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(s.Link(step))
+	address := cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(s.Link(step))
+	if p.Words != tell.Lamport {
+		address += "&words=" + string(tell.Paper)
+	}
+	return address
 }
 
 // Stills has the picture of each step. A program's own season may have the name of a standard one. A story

@@ -44,7 +44,7 @@ func checkWhoHasAnswers(t *testing.T, known []teach.Story) {
 				t.Errorf("%s: expected %q in the notes; in the handout: %v", s.Name, text, public)
 			}
 		}
-		expect(`href="index.html#story=`+s.Name+`"`, true)
+		expect(`href="index.html#story=`+s.Name+`&words=paper"`, true)
 		expect(`<img src="data:image/svg+xml;base64,`, true)
 		expect(s.Task.Text, true)
 		expect(s.Task.How, false)
