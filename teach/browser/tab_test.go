@@ -60,7 +60,15 @@ func openLanes(t testing.TB, s screen, url string) *tab {
 // openWith runs a script before those of the page.
 func openWith(t testing.TB, s screen, url, script string) *tab {
 	t.Helper()
-	ctx, closeTab := chromedp.NewContext(chromium, chromedp.WithNewBrowserContext())
+	return openIn(chromium, t, s, url, script, chromedp.WithNewBrowserContext())
+}
+
+// openIn opens a tab in the profile of a context, unless an option asks for a new one.
+func openIn(
+	parent context.Context, t testing.TB, s screen, url, script string, how ...chromedp.ContextOption,
+) *tab {
+	t.Helper()
+	ctx, closeTab := chromedp.NewContext(parent, how...)
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	t.Cleanup(cancel)
 	t.Cleanup(closeTab)

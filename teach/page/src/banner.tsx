@@ -1,15 +1,16 @@
 // The text above the lanes: a step of a story, or the verdict of a lab.
 
 import { useState } from "preact/hooks";
-import { lecture, slidesAfter } from "./address";
+import { lecture, screenBefore, slidesAfter } from "./address";
 import { enter } from "./doors";
 import { served } from "./engine";
 import { FreePlay } from "./free";
 import { LabTask, lab } from "./labs";
 import { Need } from "./needs";
+import { solutionOf, storyProgress } from "./place";
 import { notes } from "./settings";
 import { Goals, Words } from "./stage";
-import { answered, asking, content, nextStory, revealed, seek, send, tell, turn, view } from "./state";
+import { answered, asking, content, leave, nextStory, revealed, seek, send, tell, turn, view } from "./state";
 import type { Answer, Telling, Verdict } from "./types";
 import { Button, Prose } from "./widgets";
 
@@ -48,8 +49,9 @@ function Answers({ answers }: { answers: Answer[] }) {
 
 function Task({ story }: { story: Telling }) {
   const [taken, setTaken] = useState(0);
-  const { goals, hints = [], solved, solving, solvable, how } = story;
+  const { goals, hints = [], solved, earned, lost, solving, solvable, how } = story;
   const spoiled = goals?.some((goal) => goal.state === "spoiled");
+  const own = solutionOf(story.name);
   return (
     <>
       {how ? (
@@ -57,17 +59,26 @@ function Task({ story }: { story: Telling }) {
       ) : (
         taken > 0 && !solved && <Prose text={`*Hint:* ${hints[taken - 1]}`} />
       )}
+      {lost && !spoiled && (
+        <p class="spoiler dead-end">
+          <Words text={`This run can no longer solve the task. ${lost}`} values={view.value.values} plain />
+        </p>
+      )}
       <div class="row">
         {goals && <Goals goals={goals} onEvent={seek} />}
-        {solved && <b class="holds solved">{solving ? "✓ That solves it." : "✓ Solved."}</b>}
+        {earned && <b class="holds solved">✓ Solved.</b>}
+        {!earned && solved && <b class="holds solved">✓ That solves it. Only a run of your own counts.</b>}
         {!solved && !solving && story.needs?.map((need) => <Need key={need} of={need} />)}
-        <Button class={spoiled ? "main" : ""} onClick={() => send({ op: "again" })}>
+        <Button class={spoiled || lost ? "main" : ""} onClick={() => send({ op: "again" })}>
           Again
         </Button>
         {taken < hints.length && !solved && !solving && (
           <Button data-hint onClick={() => setTaken(taken + 1)}>
             {taken ? "Another hint" : "Hint"}
           </Button>
+        )}
+        {own && (!solved || solving) && (
+          <Button onClick={() => leave({ op: "visit", text: own })}>Your solution</Button>
         )}
         {solvable && !solving && (
           <Button class="quiet" onClick={() => send({ op: "solve" })}>
@@ -79,20 +90,27 @@ function Task({ story }: { story: Telling }) {
   );
 }
 
-/** The one main button of a story. */
+/** The way out of a task. It takes the place of Continue, so it ignores the second half of a double click. */
+function Beyond({ story }: { story: Telling }) {
+  const slides = slidesAfter(story.name);
+  const next = nextStory();
+  const finished = story.solved || !story.goals;
+  const go = (event: MouseEvent) => {
+    if (event.detail > 1) return;
+    if (finished) storyProgress.close(story.name);
+    if (slides) turn(1);
+    else if (next) tell(next);
+    else enter("playground");
+  };
+  return (
+    <Button class={finished && !slides ? "main" : ""} onClick={go}>
+      {slides ? "Next slide" : next ? "Next story" : "To the map"}
+    </Button>
+  );
+}
+
+/** The one main button of a step. */
 function Onward({ story }: { story: Telling }) {
-  if (story.step === story.steps) {
-    if (slidesAfter(story.name)) return <Button onClick={() => turn(1)}>Next slide</Button>;
-    const next = nextStory();
-    return (
-      <Button
-        class={story.solved || !story.goals ? "main" : ""}
-        onClick={() => (next ? tell(next) : enter("playground"))}
-      >
-        {next ? "Next story" : "To the map"}
-      </Button>
-    );
-  }
   const caption = story.away
     ? "Back to the story"
     : asking()
@@ -133,10 +151,14 @@ function Step({ story }: { story: Telling }) {
         )}
       </div>
       <div class="row turns">
-        <Button aria-label="Previous sentence" disabled={story.step === 1} onClick={() => turn(-1)}>
+        <Button
+          aria-label="Previous sentence"
+          disabled={story.step === 1 && !screenBefore(story.name)}
+          onClick={() => turn(-1)}
+        >
           ‹
         </Button>
-        <Onward story={story} />
+        {task ? <Beyond story={story} /> : <Onward story={story} />}
       </div>
     </section>
   );

@@ -2,7 +2,8 @@
 
 import { computed, signal } from "@preact/signals";
 import { start } from "./engine";
-import { content, load, place, sheet, view, visit } from "./state";
+import { place, push } from "./place";
+import { commit, content, load, sheet, takeOptions, view } from "./state";
 
 export type Door = "learn" | "playground" | "teach";
 
@@ -25,13 +26,14 @@ function placeOf(hash: string): typeof place.value {
 
 /** Shows the place of an address. */
 export async function follow(hash: string) {
+  takeOptions(hash);
   followed.value = { hash };
   place.value = placeOf(hash);
   wanted = place.value === "run" ? hash : "";
   if (place.value !== "run") sheet.value = null;
   if (place.value === "learn") return;
   if (view.value) {
-    if (place.value === "run") visit(hash);
+    if (place.value === "run") commit({ op: "visit", text: hash });
     return;
   }
   started ??= start()
@@ -44,7 +46,7 @@ export async function follow(hash: string) {
 
 export function enter(name: Door) {
   const hash = name === "playground" ? "#map" : `#${name}`;
-  if (location.hash !== hash) history.pushState(null, "", hash);
+  if (location.hash !== hash) push(hash);
   follow(hash);
   scrollTo(0, 0);
 }

@@ -95,6 +95,7 @@ export function askAside(request: Request, progress: Progress, done: (reply: Rep
   const url = URL.createObjectURL(source);
   const worker = new Worker(url);
   const end = (reply: Reply) => {
+    worker.onmessage = worker.onerror = null; // A message may be on its way.
     worker.terminate();
     URL.revokeObjectURL(url);
     done(reply);

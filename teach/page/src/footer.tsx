@@ -4,22 +4,10 @@ import { useRef } from "preact/hooks";
 import { lab } from "./labs";
 import { showActions } from "./process";
 import { Properties } from "./properties";
+import { search, toggleSearch } from "./search";
 import { look, presenter } from "./settings";
 import { Player } from "./stage";
-import {
-  atEnd,
-  detailed,
-  ended,
-  order,
-  playing,
-  recorded,
-  search,
-  seek,
-  send,
-  togglePlay,
-  toggleSearch,
-  view,
-} from "./state";
+import { atEnd, detailed, ended, order, playing, recorded, seek, send, togglePlay, view } from "./state";
 import { Button, drag } from "./widgets";
 
 /** A press of this many milliseconds runs until something happens. */
@@ -41,7 +29,7 @@ function Next() {
   const click = (event: MouseEvent) => (held.current && event.detail > 0) || send({ op: "next" });
   return (
     <Button
-      class={view.value.story || view.value.seen === 0 ? "" : "main"}
+      class={view.value.story || view.value.seen === 0 ? "next" : "next main"}
       disabled={ended()}
       onPointerDown={press}
       onClick={click}
@@ -129,7 +117,7 @@ function Branches() {
           title="Search random runs for one that breaks a property"
           onClick={() => toggleSearch("hunt")}
         >
-          {search.value?.text ?? "Find it for me"}
+          {search.value || "Find it for me"}
         </Button>
       )}
     </div>

@@ -5,8 +5,9 @@ import { type Door, door, enter } from "./doors";
 import { showExports, showLink } from "./exports";
 import { showLabs } from "./labs";
 import { showHelp } from "./menus";
+import { place } from "./place";
 import { enlarge, invert, presenter, words } from "./settings";
-import { content, place, recorded, send, view } from "./state";
+import { content, recorded, send, view } from "./state";
 import { Button, Choice, show } from "./widgets";
 
 function Settings() {

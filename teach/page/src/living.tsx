@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { follow, followed } from "./doors";
+import { mark } from "./place";
 import { Player, pace } from "./stage";
 import { useSize } from "./stage/size";
 import { Button } from "./widgets";
@@ -167,7 +168,7 @@ function Logs({ scene: { servers, last, words } }: { scene: Scene }) {
 
 function Switch({ raft }: { raft: boolean }) {
   const show = (hash: string) => {
-    history.replaceState(null, "", hash);
+    mark(hash);
     follow(hash);
   };
   return (

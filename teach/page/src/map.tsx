@@ -1,20 +1,20 @@
 // The map of the stories: one path, in stations.
 
 import { useState } from "preact/hooks";
-import { done } from "./settings";
+import { resuming, storyProgress } from "./place";
 import { content, worded } from "./state";
 import type { Story } from "./types";
 import { Button, Notice } from "./widgets";
 
 const minutesOf = (story: Story) => story.minutes ?? 0;
 const groupOf = (title?: string) => content.groups?.find((g) => g.title === title);
-const isDone = (story: Story) => done.value.split(" ").includes(story.name);
+const isDone = (story: Story) => storyProgress.isDone(story.name);
 
 function visit(fragment: string) {
   location.hash = fragment;
 }
 
-const begin = (story: Story) => visit(`story=${encodeURIComponent(story.name)}`);
+const begin = (story: Story) => visit(resuming(story.name));
 
 function Station(props: {
   number: number;
@@ -70,7 +70,7 @@ export function Stories() {
             <h2 id="way-story">{worded(next.title)}</h2>
             <p>A story plays a real run, asks what comes next, and ends with a task.</p>
             <Button class="main" onClick={() => begin(next)}>
-              Begin the story
+              {storyProgress.placeIn(next.name) ? "Resume the story" : "Begin the story"}
             </Button>
           </section>
         )}

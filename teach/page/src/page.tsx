@@ -8,8 +8,9 @@ import { listen } from "./keys";
 import { Learn } from "./learn/learn";
 import { Living } from "./living";
 import { Stories } from "./map";
+import { place } from "./place";
 import { Run } from "./run";
-import { busy, halt, place, sheet, view } from "./state";
+import { busy, halt, sheet, view } from "./state";
 import { Teach, Unframe } from "./teach";
 import { Button, Sheet } from "./widgets";
 

@@ -1,6 +1,6 @@
 // The screen of a run: the stage with its panels and its record, or the lanes with every event.
 
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Banner } from "./banner";
 import { Cards } from "./cards";
 import { ComingList, Step, showBundle } from "./coming";
@@ -13,7 +13,7 @@ import { Algorithm, Stage, Table, useBeat, Words } from "./stage";
 import { useSize } from "./stage/size";
 import { beat, commit, detailed, jumped, order, playing, recorded, selected, sheet, view } from "./state";
 import type { Record } from "./types";
-import { Button, Notice } from "./widgets";
+import { Button, Notice, show } from "./widgets";
 
 function Sentence() {
   const { sentence, values, event, story } = view.value;
@@ -123,21 +123,64 @@ function Panels() {
   );
 }
 
+/** A phone, as in run.css. Its page scrolls. */
+const narrow = matchMedia("(width < 760px)");
+
 /** A crash by a tap loses the writes in flight. */
 function strike(name: string) {
   const card = view.value.cards.find((c) => c.name === name);
   if (card) (card.down ? recover : crash)({ ...card, unsynced: 0 });
 }
 
+/** What a phone has no room for beside the stage. */
+function Details() {
+  const { record, grids = [], algorithm } = view.value;
+  return (
+    <div class="details">
+      <Sentence />
+      <RecordView record={record} />
+      {grids.map((grid) => (
+        <Table key={grid.title} grid={grid} />
+      ))}
+      {algorithm && <Algorithm {...algorithm} />}
+    </div>
+  );
+}
+
+/** What a student can do next. */
+function gestures(): string {
+  const { stage, coming } = view.value;
+  if (stage.messages) return "Tap a message to deliver it, its ✕ to lose it, and a process to crash it.";
+  if (coming?.some((c) => !c.held)) return "No message is in flight. Press “next” to let time pass.";
+  return "No message is in flight. Give a process work, or tap it to crash or restart it.";
+}
+
+/** A message that a key has delivered or lost takes the focus with it. The next message gets it, or "next". */
+function useKeptFocus() {
+  const keyed = useRef(false);
+  useLayoutEffect(() => {
+    if (keyed.current && document.activeElement === document.body) {
+      document.querySelector<HTMLElement>("button[data-message], .transport .next")?.focus();
+    }
+    keyed.current = false;
+  }, [view.value]);
+  return (event: MouseEvent) => {
+    keyed.current = event.detail === 0;
+  };
+}
+
 function Theatre() {
   const { stage, record, records, story } = view.value;
+  const clicked = useKeptFocus();
   const told = story && story.step < story.steps && !story.away;
   if (records) return <Comparison records={records} />;
   return (
     <div class="theatre">
-      <div class="boards panel">
+      <div class="boards panel" onClickCapture={clicked}>
         <Stage
+          key={story?.name}
           scene={stage}
+          grows={narrow.matches}
           still={jumped.value}
           chosen={selected.value}
           onNode={strike}
@@ -148,9 +191,10 @@ function Theatre() {
           nodeVerb={(actor) => (actor.down ? "Restart" : "Crash")}
           messageVerb="Deliver"
         />
-        {!told && (
-          <p class="gestures">Tap a message to deliver it, its ✕ to lose it, and a process to crash it.</p>
-        )}
+        <Button class="quiet open-details" onClick={() => show("Record, table and rules", <Details />)}>
+          Details
+        </Button>
+        {!told && <p class="gestures">{gestures()}</p>}
         <Sentence />
         <RecordView record={record} />
       </div>

@@ -3,9 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import { remembered } from "./stage/remembered";
 
-export const words = remembered("words", "lamport");
-/** The names of the stories that were read to their end. */
-export const done = remembered("done", "");
+export const words = remembered("words", paxonContent.words ?? "lamport");
 /** "stage" or "events". Without a choice, only the verdict of a lab opens on the events. */
 export const look = remembered("look", "");
 const zoom = remembered("zoom", "0");

@@ -1,11 +1,12 @@
 // The door Teach: plans, files to print, labs, and ways to share.
 
 import { useState } from "preact/hooks";
-import { embedded, framed, frameOf, presenting } from "./address";
+import { beginningAt, embedded, framed, frameOf, presenting } from "./address";
 import { followed } from "./doors";
 import { showLabs } from "./labs";
+import { place } from "./place";
 import { Present } from "./present";
-import { address, content, place, view, worded } from "./state";
+import { address, content, view, worded } from "./state";
 import type { Lecture, Part } from "./types";
 import { Button } from "./widgets";
 
@@ -27,8 +28,6 @@ const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes
 const length = (parts: Part[]) => parts.reduce((sum, p) => sum + p.minutes, 0);
 const titleOf = (part: Part) =>
   worded(content.stories?.find((s) => s.name === part.story)?.title) || topics[part.slides ?? ""];
-const fragment = (lecture: Lecture, story: string) =>
-  `#story=${encodeURIComponent(story)}&lecture=${lecture.name}`;
 
 function Plan({ lecture }: { lecture: Lecture }) {
   const facts = [
@@ -59,7 +58,7 @@ function Plan({ lecture }: { lecture: Lecture }) {
           <li key={n}>
             <span class="muted">{clock(length(lecture.parts.slice(0, n)))}</span>
             {part.story ? (
-              <a class="part" href={fragment(lecture, part.story)}>
+              <a class="part" href={beginningAt(lecture, n)}>
                 {titleOf(part)}
               </a>
             ) : (
@@ -79,9 +78,8 @@ function Plan({ lecture }: { lecture: Lecture }) {
   );
 }
 
-function Plans({ lectures }: { lectures: Lecture[] }) {
-  const [name, choose] = useState(content.lecture?.name);
-  const chosen = lectures.find((l) => l.name === name);
+function Plans(props: { lectures: Lecture[]; chosen?: Lecture; choose: (name?: string) => void }) {
+  const { lectures, chosen, choose } = props;
   return (
     <section aria-labelledby="teach-plans">
       <h2 id="teach-plans">A plan</h2>
@@ -135,20 +133,29 @@ function Sharing() {
   );
 }
 
+/** The index of the slide that an address names. */
+function slideOf(text: string | null): number {
+  if (text === "last") return Infinity;
+  return Math.max(1, Number.parseInt(text ?? "", 10) || 1) - 1;
+}
+
 export function Teach() {
+  const [name, choose] = useState(content.lecture?.name);
   const fields = new URLSearchParams(followed.value.hash);
   const lecture = content.lectures?.find((l) => (l.name ?? "") === fields.get("lecture"));
   const n = Number(fields.get("part")) - 1;
   const part = lecture?.parts[n];
   if (lecture && part?.slides) {
-    const atEnd = fields.get("slide") === "last";
-    return <Present key={n} lecture={lecture} n={n} title={titleOf(part) ?? ""} atEnd={atEnd} />;
+    const first = slideOf(fields.get("slide"));
+    return <Present key={followed.value} lecture={lecture} n={n} title={titleOf(part) ?? ""} first={first} />;
   }
+  const chosen = content.lectures?.find((l) => l.name === name);
+  const papers = chosen?.papers ?? content.papers;
   return (
     <div class="door teach">
-      {content.papers && (
+      {papers && (
         <ul class="ways" aria-label="Files">
-          {content.papers.map((paper) => (
+          {papers.map((paper) => (
             <li key={paper.file}>
               <a class="panel" href={paper.file} target="_blank" rel="noopener">
                 <b>{paper.title}</b> <span class="muted">{paper.text}</span>
@@ -157,7 +164,7 @@ export function Teach() {
           ))}
         </ul>
       )}
-      {content.lectures && <Plans lectures={content.lectures} />}
+      {content.lectures && <Plans lectures={content.lectures} chosen={chosen} choose={choose} />}
       <Sharing />
     </div>
   );

@@ -209,6 +209,8 @@ export interface Telling {
   away?: boolean;
   solvable?: boolean;
   solved?: boolean;
+  earned?: boolean;
+  lost?: string;
   heading?: string;
   goals?: Goal[];
   hints?: string[];
@@ -250,8 +252,10 @@ export interface Content {
   labs?: Lab[];
   verdict?: Verdict;
   start?: string;
+  words?: string;
 }
 export interface Story {
+  task: { goals?: string[] };
   name: string;
   title: string;
   summary: string;
@@ -265,6 +269,7 @@ export interface Lecture {
   before?: string;
   after?: string;
   pdf?: string;
+  papers?: Paper[];
   parts: Part[];
 }
 export interface Part {

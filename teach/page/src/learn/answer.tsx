@@ -12,8 +12,8 @@ import { Caption, Say, Screen } from "./screen";
 export const wayOn = (chapter: Chapter) =>
   chapter.defended ? "Add the rule" : chapter === chapters.at(-1) ? "Finish" : "Next chapter";
 
-export function Question({ chapter, frame: own, next }: Solved) {
-  const [picked, setPicked] = useState(-1);
+export function Question({ chapter, frame: own, step, turnTo, next }: Solved) {
+  const picked = step - 1;
   const answer = chapter.answers[picked];
   const wrong = answer && !answer.right;
   const frames = useMemo(
@@ -44,7 +44,7 @@ export function Question({ chapter, frame: own, next }: Solved) {
             {chapter.answers.map(
               (a, n) =>
                 (a.right || !answer?.right) && (
-                  <Button key={a.text} aria-pressed={n === picked} onClick={() => setPicked(n)}>
+                  <Button key={a.text} aria-pressed={n === picked} onClick={() => turnTo(n + 1)}>
                     <Words text={a.text} plain />
                   </Button>
                 ),

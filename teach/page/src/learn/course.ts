@@ -1,8 +1,7 @@
-// The chapters, their engine, their addresses and the student's progress. Package teach/internal/chapters has
-// the Go types.
+// The chapters, their engine and their addresses. Package teach/internal/chapters has the Go types.
 
+import { chapterProgress } from "../place";
 import type { Goal, Grid, Line, Scene } from "../stage";
-import { remembered } from "../stage/remembered";
 
 export interface Chapter {
   name: string;
@@ -88,27 +87,43 @@ export const ask = (request: Request): Reply => JSON.parse(paxonLearn(JSON.strin
 /** The name that follows the last chapter. */
 export const end = "end";
 
-/** Beat names a screen that follows the task. */
-export const address = (name: string, moves: string[] = [], beat = "") =>
-  `#learn=${name}${moves.length ? `&moves=${moves.join(",")}` : ""}${beat && `&at=${beat}`}`;
+/** A screen of a chapter. */
+export interface Spot {
+  moves: string[];
+  /** It names the screen. Without it, a chapter opens at its beginning, and moves open the task. */
+  beat: string;
+  /** The number of the slide, or of the chosen answer, from 1. It is 0 if none was chosen. */
+  step: number;
+}
+
+export function address(name: string, spot?: Spot): string {
+  const fields = [
+    `#learn=${name}`,
+    spot?.moves.length && `moves=${spot.moves.join(",")}`,
+    spot?.beat && `at=${spot.beat}`,
+    spot?.step && `step=${spot.step}`,
+  ];
+  return fields.filter(Boolean).join("&");
+}
 
 /** Reads an address. A chapter has a name, and may have a number. */
 export function parse(hash: string) {
   const fields = new URLSearchParams(hash.slice(1));
   const name = fields.get("learn") ?? "";
   const named = paxonChapters.numbered.find((_, n) => name === String(n + 1)) ?? name;
-  const moves = fields.get("moves")?.split(",").filter(Boolean) ?? [];
-  return { name, chapter: chapters.find((c) => c.name === named), moves, beat: fields.get("at") ?? "" };
+  const spot: Spot = {
+    moves: fields.get("moves")?.split(",").filter(Boolean) ?? [],
+    beat: fields.get("at") ?? "",
+    step: Math.max(0, Number.parseInt(fields.get("step") ?? "", 10) || 0),
+  };
+  return { name, chapter: chapters.find((c) => c.name === named), spot };
 }
+
+/** The address at which the student has left a chapter, or that of its beginning. */
+export const resuming = (name: string) => chapterProgress.placeIn(name) || address(name);
 
 export function go(name: string) {
-  location.hash = address(name);
+  location.hash = resuming(name);
 }
 
-const progress = remembered("chapters", "");
-
-export const done = (chapter: Chapter) => progress.value.split(" ").includes(chapter.name);
-
-export function finish(chapter: Chapter) {
-  if (!done(chapter)) progress.value = `${progress.value} ${chapter.name}`.trim();
-}
+export const done = (chapter: Chapter) => chapterProgress.isDone(chapter.name);

@@ -3,13 +3,31 @@
 import { enter } from "../doors";
 import { content, worded } from "../state";
 import { Button } from "../widgets";
-import { chapters } from "./course";
+import { chapters, done } from "./course";
 import { Links } from "./parts";
 import { Contents, Heading } from "./screen";
 
 const further = ["figure-19", "winter"];
 
+/** The end, for a student who has left chapters out. */
+function Unfinished() {
+  return (
+    <div class="learn end">
+      <div class="stack">
+        <Heading text="Paxos step by step" />
+        <p>
+          You have finished {chapters.filter(done).length} of {chapters.length} chapters.
+        </p>
+        <div class="panel">
+          <Contents caption={(c) => c.title} />
+        </div>
+      </div>
+    </div>
+  );
+}
+
 export function End() {
+  if (!chapters.every(done)) return <Unfinished />;
   return (
     <div class="learn end">
       <div class="stack">

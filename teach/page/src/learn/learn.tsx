@@ -3,6 +3,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { followed } from "../doors";
 import { startChapters } from "../engine";
+import { chapterProgress } from "../place";
 import { Stage, Words } from "../stage";
 import { Button } from "../widgets";
 import { Lesson } from "./chapter";
@@ -18,7 +19,7 @@ function Welcome({ unknown }: { unknown: string }) {
     return () => clearTimeout(timer);
   }, [over, playing]);
   const next = chapters.find((c) => !done(c));
-  const begun = chapters.some(done);
+  const begun = chapters.some((c) => done(c) || chapterProgress.placeIn(c.name));
   return (
     <div class="learn welcome">
       <div class="lead">
@@ -62,10 +63,10 @@ export function Learn() {
         setFailure(`The chapters could not start: ${error}. Reload, in a browser from 2024 or later.`),
     );
   }, []);
-  const { name, chapter, moves, beat } = parse(followed.value.hash);
+  const { name, chapter, spot } = parse(followed.value.hash);
   if (name === end) return <End />;
   if (!chapter) return <Welcome unknown={name} />;
-  if (ready) return <Lesson key={followed.value} chapter={chapter} moves={moves} beat={beat} />;
+  if (ready) return <Lesson key={followed.value} chapter={chapter} spot={spot} />;
   return (
     <p class="door thought" role="status">
       {failure || "The chapter is loading…"}

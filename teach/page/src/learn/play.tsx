@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { calm, Goals, type Scene, Stage } from "../stage";
 import { spoken } from "../stage/words";
 import { Button } from "../widgets";
-import { address, ask, type Chapter, type Frame, type Offer } from "./course";
+import { ask, type Chapter, type Frame, type Offer } from "./course";
 import { useReel } from "./reel";
 import { Caption, Say, Screen, Steady } from "./screen";
 
@@ -60,9 +60,18 @@ function Solution({ chapter, step, show }: { chapter: Chapter; step: number; sho
   );
 }
 
-export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: string[]) => void }) {
+interface Props {
+  chapter: Chapter;
+  /** Those that the screen opens with. */
+  moves: string[];
+  moved: (moves: string[]) => void;
+  next: () => void;
+}
+
+export function Play(props: Props) {
   const { chapter } = props;
-  const [now, setNow] = useState(() => attempt(chapter, props.moves));
+  const [first] = useState(props.moves);
+  const [now, setNow] = useState(() => attempt(chapter, first));
   const [buttons] = useState(() => attempt(chapter, []).offers.some((offer) => offer.button));
   const [hints, setHints] = useState(0);
   const [step, setStep] = useState(-1); // Of the solution, while it is shown.
@@ -74,7 +83,7 @@ export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: s
   const change = (to: Attempt, solutionStep = -1) => {
     setNow(to);
     setStep(solutionStep);
-    history.replaceState(null, "", address(chapter.name, to.moves));
+    props.moved(to.moves);
   };
   const keyed = useRef(false);
   const take = (offer?: Offer) => {
@@ -124,7 +133,7 @@ export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: s
             scene={frame.scene}
             pace={pace}
             queued
-            still={now.jumped && moves !== props.moves}
+            still={now.jumped && moves !== first}
             labels={labels(offers, frame.scene)}
             onMessage={(key) => take(offers.find((o) => o.message === key))}
             onLose={offers.some((o) => o.lose) ? lose : undefined}
@@ -154,7 +163,7 @@ export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: s
         {solved && (
           <div class="won">
             <b>{chapter.outcome}.</b>
-            <Button class="main" onClick={() => props.next(moves)}>
+            <Button class="main" onClick={props.next}>
               Continue
             </Button>
           </div>

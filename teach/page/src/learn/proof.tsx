@@ -63,7 +63,8 @@ export function Hunt({ chapter, frame, next }: Solved) {
   );
 }
 
-export function Proof({ chapter, moves, next }: Solved) {
+export function Proof(props: Solved) {
+  const { chapter, moves } = props;
   const steps = useMemo(() => ask({ op: "prove", chapter: chapter.name, moves }).frames ?? [], []);
-  return <Slides chapter={chapter} slides={steps} onward="Continue" next={next} />;
+  return <Slides {...props} slides={steps} onward="Continue" />;
 }

@@ -5,9 +5,9 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { Algorithm, Table, Words } from "../stage";
 import { sheet } from "../state";
 import { Button, show } from "../widgets";
-import { address, type Chapter, chapters, done, type Frame } from "./course";
+import { address, type Chapter, chapters, done, type Frame, resuming } from "./course";
 
-/** A link to each chapter. */
+/** A link to each chapter. That of the current one begins it again. */
 export function Contents({ caption, current }: { caption: (chapter: Chapter) => string; current?: Chapter }) {
   const close = () => {
     sheet.value = null;
@@ -16,7 +16,11 @@ export function Contents({ caption, current }: { caption: (chapter: Chapter) => 
     <ol class="contents">
       {chapters.map((c, n) => (
         <li key={c.name}>
-          <a href={address(c.name)} aria-current={c === current ? "step" : undefined} onClick={close}>
+          <a
+            href={c === current ? address(c.name) : resuming(c.name)}
+            aria-current={c === current ? "step" : undefined}
+            onClick={close}
+          >
             <span class={done(c) ? "count done" : "count"}>{n + 1}</span>
             <span>{caption(c)}</span>
             {done(c) && (
@@ -45,11 +49,11 @@ function Progress({ chapter }: { chapter: Chapter }) {
   );
 }
 
-/** The heading of a new screen. It takes the focus, so that a reader begins there. */
+/** The heading of a new screen. It takes the focus, so that a reader begins there. A slide's new title does not. */
 export function Heading({ text }: { text: string }) {
   const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => heading.current?.focus({ preventScroll: true }), []);
   useLayoutEffect(() => {
-    heading.current?.focus({ preventScroll: true });
     scrollTo(0, 0);
   }, [text]);
   return (

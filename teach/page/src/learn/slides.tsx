@@ -1,9 +1,9 @@
 // An argument in steps, each with one thought and its picture.
 
-import { useState } from "preact/hooks";
 import { Stage } from "../stage";
 import { Button } from "../widgets";
-import type { Chapter, Frame } from "./course";
+import type { Turning } from "./chapter";
+import type { Frame } from "./course";
 import { Beside, Links, Parts } from "./parts";
 import { Screen, Steady } from "./screen";
 
@@ -13,9 +13,10 @@ function Picture({ frame }: { frame: Frame }) {
 }
 
 /** Onward is the label of the button on the last slide. */
-export function Slides(props: { chapter: Chapter; slides: Frame[]; onward: string; next: () => void }) {
-  const { chapter, slides, onward, next } = props;
-  const [at, setAt] = useState(0);
+export function Slides(props: Turning & { slides: Frame[]; onward: string }) {
+  const { chapter, slides, onward, step, turnTo, next } = props;
+  const at = Math.max(1, Math.min(step, slides.length)) - 1;
+  const setAt = (index: number) => turnTo(index + 1);
   const frame = slides[at] as Frame;
   return (
     <Screen

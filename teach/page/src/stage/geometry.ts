@@ -131,6 +131,13 @@ export function cramped({ boxes, em }: Layout): boolean {
   return all.some((a, n) => all.slice(n + 1).some((b) => overlap({ ...a, h: a.h + 0.8 * em }, b) > 0));
 }
 
+/** How far the nodes that lie on each other reach into each other, from above. It is 0 if none do. */
+export function covered({ boxes }: Layout): number {
+  const all = [...boxes.values()];
+  const depth = (a: Box, b: Box) => (overlap(a, b) > 0 ? (a.h + b.h) / 2 - Math.abs(a.y - b.y) : 0);
+  return Math.max(0, ...all.flatMap((a, n) => all.slice(n + 1).map((b) => depth(a, b))));
+}
+
 /** The free place that is nearest to the wanted one. */
 export function settle(wanted: Box, taken: Box[], room: Box): Box {
   const [step, reach] = [8, 24];

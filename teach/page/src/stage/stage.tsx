@@ -5,6 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import { ended, type Flight, rest } from "./flights";
 import {
   type Box,
+  covered,
   cramped,
   edge,
   type Layout,
@@ -29,6 +30,8 @@ interface Props {
   still?: boolean;
   /** Messages wait in front of their receivers. The scene must have two roles. */
   queued?: boolean;
+  /** The stage gets taller if its nodes cover each other even with the smallest letters. */
+  grows?: boolean;
   /** The name of a node, or the key of a message. */
   chosen?: string;
   onNode?: (name: string) => void;
@@ -44,6 +47,9 @@ interface Props {
   /** The label of each control, by name or key. If it is set, a node or message that it lacks is no control. */
   labels?: Record<string, string>;
 }
+
+/** The height beyond which a stage does not grow, in rem. */
+const tallest = 45;
 
 const px = (length: number) => `${Math.round(length)}px`;
 const at = (p: Point) => `${px(p.x)} ${px(p.y)}`;
@@ -241,7 +247,7 @@ function useLate<T>(value: T, delay: number): T {
 
 export function Stage(props: Props) {
   const { scene, pace = usualPace.value, onMessage, onBundle } = props;
-  const { ref, width, height, em: rem } = useSize<HTMLDivElement>();
+  const { ref, width, height: given, em: rem } = useSize<HTMLDivElement>();
   const still = props.still || calm.value;
   const messages = scene.messages ?? [];
   const cast = scene.nodes.map((a) => `${a.name} ${a.role}`).join();
@@ -257,6 +263,9 @@ export function Stage(props: Props) {
   }, [content]);
   const { nodes, quorums = [] } = useLate(moment.scene, moment.delay);
 
+  const [grown, setGrown] = useState({ width, cast, height: 0 });
+  const least = props.grows && grown.width === width && grown.cast === cast ? grown.height : 0;
+  const height = Math.max(given, least);
   const place = [width, height, rem, cast].join();
   const [fit, setFit] = useState({ place, shrunk: 0 });
   const shrunk = fit.place === place ? fit.shrunk : 0;
@@ -275,6 +284,9 @@ export function Stage(props: Props) {
     const measured = Object.fromEntries(all.map((e) => [e.dataset.node, e.offsetHeight]));
     if (JSON.stringify(measured) !== JSON.stringify(heights)) setHeights(measured);
     else if (width && cramped(layout) && layout.em > smallest * rem) setFit({ place, shrunk: shrunk + 1 });
+    else if (width && props.grows && covered(layout) > 0 && height < tallest * rem) {
+      setGrown({ width, cast, height: Math.ceil(height + 2 * covered(layout) + rem) });
+    }
   });
 
   const sets = quorums.slice(-2);
@@ -282,7 +294,7 @@ export function Stage(props: Props) {
   const byKey = (a: Flight, b: Flight) => a.message.key.localeCompare(b.message.key, "en", { numeric: true });
   return (
     <section class="stage" aria-label="Stage">
-      <div class="room" ref={ref}>
+      <div class="room" ref={ref} style={{ minHeight: px(least) }}>
         {width > 0 && (
           <div
             class={classes({ floor: true, tight: layout.tight, still })}

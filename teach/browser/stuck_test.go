@@ -1,0 +1,89 @@
+package browser_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
+)
+
+func TestATaskThatCannotBeWonOffersAgain(t *testing.T) {
+	p := open(t, laptop, site+"#story=highest-round&step=99")
+	p.tap("Run until")
+	require.Contains(t, p.text(".dead-end"), "can no longer solve the task. Y is decided")
+	require.Equal(t, "Again", p.text("button.main"))
+
+	p.visit("story=decision-stays&step=99")
+	p.tap("next", "◀ back", "◀ back", "[data-node=p2]")
+	require.Contains(t, p.text(".dead-end"), "before the point where the task begins")
+	p.tap("Again")
+	require.Empty(t, p.text(".dead-end"))
+}
+
+// TestAKeyDeliversAllMessages presses only Enter, until p1 waits for a timer.
+func TestAKeyDeliversAllMessages(t *testing.T) {
+	p := open(t, laptop, site+"#"+retry+"&step=99")
+	p.tap("Append Y", "Let p2 append")
+	p.enter("button[data-message]")
+	const focus = frames + `.then(() => document.activeElement.matches(%q))`
+	for presses := 0; eval[bool](p, fmt.Sprintf(focus, "[data-message]")); presses++ {
+		require.Less(t, presses, 100)
+		require.Contains(t, p.text(".gestures"), "Tap a message")
+		p.press(kb.Enter)
+	}
+	require.True(t, eval[bool](p, fmt.Sprintf(focus, ".transport .next")))
+	require.Equal(t, "No message is in flight. Press “next” to let time pass.", p.text(".gestures"))
+}
+
+func TestAPhoneOpensTheRecordTheTableAndTheRules(t *testing.T) {
+	p := open(t, smallPhone, site+"#story=winter&step=3")
+	p.tap("Details")
+	for _, part := range []string{".sentence", ".record .hop", ".grid", ".algorithm li:last-child"} {
+		assert.True(t, eval[bool](p,
+			fmt.Sprintf(`document.querySelector("dialog %s").checkVisibility()`, part)), part)
+	}
+	assert.Empty(t, p.findings())
+	p.picture("details")
+}
+
+// coveredCards lists the cards that lie on each other, or leave the stage.
+const coveredCards = frames + `.then(() => ` + frames + `).then(() => {
+	const stage = document.querySelector(".stage")?.getBoundingClientRect();
+	const all = [...document.querySelectorAll(".node")].map((e) => [e.dataset.node, e.getBoundingClientRect()]);
+	return all.filter(([, a], n) => a.top < stage.top - 1 || a.bottom > stage.bottom + 1 ||
+		all.slice(0, n).some(([, b]) => Math.min(a.right - b.left, b.right - a.left,
+			a.bottom - b.top, b.bottom - a.top) > 1)).map(([name]) => name);
+})`
+
+// TestNoCardCoversAnotherOnASmallPhone looks at each step of each story, and at its solved task. CI takes
+// the two stories with the tallest cards.
+func TestNoCardCoversAnotherOnASmallPhone(t *testing.T) {
+	p := open(t, smallPhone, site+"#map")
+	type story struct {
+		Name  string
+		Steps []struct{}
+	}
+	for _, s := range eval[[]story](p, "paxonContent.stories") {
+		tallest := s.Name == "cas-members" || s.Name == "cas-tombstone"
+		if !tallest && sweep.Size(0, 1) == 0 {
+			continue
+		}
+		p.visit("story=" + s.Name)
+		for n := range s.Steps {
+			assert.Empty(t, eval[[]string](p, coveredCards), "%s, step %d", s.Name, n+1)
+			if n == len(s.Steps)/2 {
+				p.picture("small-" + s.Name + "-step")
+			}
+			p.press("a" + kb.PageDown)
+			p.rest()
+		}
+		p.tap("Show a solution")
+		p.rest()
+		assert.Empty(t, eval[[]string](p, coveredCards), "%s, solved", s.Name)
+		p.picture("small-" + s.Name + "-solved")
+	}
+}

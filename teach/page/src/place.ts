@@ -1,0 +1,54 @@
+// The student's place and progress. Only this module writes the address, and what the browser keeps of
+// stories and chapters.
+
+import { signal } from "@preact/signals";
+import { store, stored } from "./stage/remembered";
+
+/** What the page shows. The map, the living log and a run are behind the door Playground. */
+export const place = signal<"learn" | "map" | "living" | "run" | "teach">("learn");
+
+let timer = 0;
+
+/** Makes the address say what is on the screen. */
+export function mark(address: string) {
+  cancelMark();
+  history.replaceState(null, "", address);
+}
+
+/** Is mark for a run, which may change more often than browsers let an address change. */
+export function markSoon(address: () => string) {
+  cancelMark();
+  timer = setTimeout(() => place.value === "run" && mark(address()), 350);
+}
+
+export const cancelMark = () => clearTimeout(timer);
+
+/** Gives a new screen its address. The browser's Back button returns to the one before. */
+export const push = (address: string) => history.pushState(null, "", address);
+
+/** The progress in the stories, or in the chapters. Each has a name. */
+function progress(kind: string, ticksKey: string) {
+  const ticks = () => stored(ticksKey).split(" ");
+  return {
+    isDone: (name: string) => ticks().includes(name),
+    tick(name: string) {
+      if (!ticks().includes(name)) store(ticksKey, [...ticks(), name].join(" ").trim());
+    },
+    /** The fragment at which the student has left it. It is empty if there is nothing to resume. */
+    placeIn: (name: string) => stored(`${kind}.${name}.place`),
+    keep: (name: string, fragment: string) => store(`${kind}.${name}.place`, fragment),
+    /** The next visit begins anew. */
+    close: (name: string) => store(`${kind}.${name}.place`, ""),
+  };
+}
+
+export const chapterProgress = progress("chapter", "chapters");
+export const storyProgress = progress("story", "done");
+
+/** The fragment of the student's solution of a story's task. It is empty if there is none. */
+export const solutionOf = (story: string) => stored(`story.${story}.solution`);
+export const keepSolution = (story: string, fragment: string) => store(`story.${story}.solution`, fragment);
+
+/** The fragment that resumes a story, or begins it. */
+export const resuming = (story: string) => storyProgress.placeIn(story) || beginning(story);
+export const beginning = (story: string) => `story=${encodeURIComponent(story)}`;
