@@ -70,8 +70,12 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} of {{ $labels.job }} has signed two proposals for one instance."
 
+      # A leader that was lost and found again counts only at a process that has led, and so has lost its
+      # quorum. A follower that misses its leader says nothing about the cluster.
       - alert: PaxonFrequentLeaderChanges
-        expr: max by (job) (increase(paxon_leader_changes_total[15m])) > 6
+        expr: >-
+          max by (job) (sum without (cause) (increase(paxon_leaders_replaced_total[15m]))) > 6
+          or max by (job) (increase(paxon_leader_changes_total[15m]) * max_over_time(paxon_is_leader[15m])) > 6
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -84,8 +88,11 @@ groups:
         annotations:
           summary: "{{ $labels.process }} of {{ $labels.job }} has no connection to {{ $labels.peer }}."
 
+      # A process that no longer hears a peer has an outdated view of it. That counts only if nobody hears it.
       - alert: PaxonPeerLagging
-        expr: max by (job, peer) (paxon_peer_lag_instances) > 10000
+        expr: >-
+          (max by (job, peer) (paxon_peer_lag_instances and paxon_peer_silence_seconds < 10)
+          or max by (job, peer) (paxon_peer_lag_instances)) > 10000
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -145,6 +152,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The shared disk {{ $labels.disk }} fails for {{ $labels.process }} of {{ $labels.job }}.
+
+      - alert: PaxonSharedDiskSlow
+        expr: rate(paxon_shared_disk_fsync_seconds_total[5m]) / rate(paxon_shared_disk_fsyncs_total[5m]) > 0.128
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The fsyncs of {{ $labels.process }} of {{ $labels.job }} on the shared disk {{ $labels.disk }}
+            take over 128 ms on average.
 
       - alert: PaxonSharedDiskAlmostFull
         expr: >-
@@ -217,7 +233,7 @@ groups:
       - alert: PaxonRequestsFailing
         expr: >-
           sum by (job, process)
-          (rate(paxon_api_errors_total{status=~"no leader|timeout|busy|failed|too many connections"}[2m])) > 0
+          (rate(paxon_api_errors_total{status=~"no leader|no quorum|timeout|busy|failed|damaged|closed|too many connections"}[2m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -104,9 +104,36 @@ tests:
             exp_annotations:
               summary: p2 and p1 of paxon have delivered different messages, from instance 12345678 on.
 
+  # One follower misses a steady leader again and again.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_leader_changes_total{job="paxon", instance="a", process="p1"}', values: 1x30}
+      - {series: 'paxon_is_leader{job="paxon", instance="a", process="p1"}', values: 1x30}
+      - {series: 'paxon_leader_changes_total{job="paxon", instance="b", process="p2"}', values: 1+1x30}
+      - {series: 'paxon_is_leader{job="paxon", instance="b", process="p2"}', values: 0x30}
+      - {series: 'paxon_leaders_replaced_total{job="paxon", instance="b", process="p2", cause="timeout"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: PaxonFrequentLeaderChanges, eval_time: 30m}
+
+  # Leaders follow each other for two causes, and the process that counts them never leads.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_is_leader{job="paxon", instance="c", process="p3"}', values: 0x30}
+      - {series: 'paxon_leaders_replaced_total{job="paxon", instance="c", process="p3", cause="timeout"}', values: 0+0.3x30}
+      - {series: 'paxon_leaders_replaced_total{job="paxon", instance="c", process="p3", cause="unfit"}', values: 0+0.3x30}
+    alert_rule_test:
+      - alertname: PaxonFrequentLeaderChanges
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon}
+            exp_annotations:
+              summary: The leader of paxon has changed more than 6 times in 15 minutes.
+
+  # A leader keeps losing its quorum, and nobody replaces it.
   - interval: 1m
     input_series:
       - {series: 'paxon_leader_changes_total{job="paxon", instance="a", process="p1"}', values: 1 2 3 4x16 5+1x20}
+      - {series: 'paxon_is_leader{job="paxon", instance="a", process="p1"}', values: 1x40}
     alert_rule_test:
       - {alertname: PaxonFrequentLeaderChanges, eval_time: 16m}
       - alertname: PaxonFrequentLeaderChanges
@@ -128,9 +155,48 @@ tests:
             exp_annotations:
               summary: p1 of paxon has no connection to p2.
 
+  # The link between p2 and p3 is cut, and p1 hears both. Only p3 lags.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p2"}', values: 100x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="a", process="p1", peer="p2"}', values: 0x20}
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="c", process="p3", peer="p2"}', values: 0+4000x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="c", process="p3", peer="p2"}', values: 0+60x20}
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p3"}', values: 20000x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="a", process="p1", peer="p3"}', values: 0x20}
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="b", process="p2", peer="p3"}', values: 20000+4000x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="b", process="p2", peer="p3"}', values: 0+60x20}
+    alert_rule_test:
+      - alertname: PaxonPeerLagging
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, peer: p3}
+            exp_annotations:
+              summary: p3 of paxon is more than 10,000 instances behind.
+
+  # The disk /x is slow, /y is fast, and /z is idle.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_shared_disk_fsyncs_total{job="paxon", instance="a", process="p1", disk="/x", number="1"}', values: 0+60x20}
+      - {series: 'paxon_shared_disk_fsync_seconds_total{job="paxon", instance="a", process="p1", disk="/x", number="1"}', values: 0+24x20}
+      - {series: 'paxon_shared_disk_fsyncs_total{job="paxon", instance="a", process="p1", disk="/y", number="2"}', values: 0+6000x20}
+      - {series: 'paxon_shared_disk_fsync_seconds_total{job="paxon", instance="a", process="p1", disk="/y", number="2"}', values: 0+24x20}
+      - {series: 'paxon_shared_disk_fsyncs_total{job="paxon", instance="a", process="p1", disk="/z", number="3"}', values: 5x20}
+      - {series: 'paxon_shared_disk_fsync_seconds_total{job="paxon", instance="a", process="p1", disk="/z", number="3"}', values: 9x20}
+    alert_rule_test:
+      - {alertname: PaxonSharedDiskSlow, eval_time: 9m}
+      - alertname: PaxonSharedDiskSlow
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, disk: /x, number: "1"}
+            exp_annotations:
+              summary: The fsyncs of p1 of paxon on the shared disk /x take over 128 ms on average.
+
+  # Nobody hears p2.
   - interval: 1m
     input_series:
       - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p2"}', values: 0+4000x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="a", process="p1", peer="p2"}', values: 0+60x20}
     alert_rule_test:
       - {alertname: PaxonPeerLagging, eval_time: 12m}
       - alertname: PaxonPeerLagging
@@ -303,6 +369,7 @@ tests:
     input_series:
       - {series: 'paxon_api_errors_total{job="paxon", instance="a", process="p1", status="timeout"}', values: 0+5x10}
       - {series: 'paxon_api_errors_total{job="paxon", instance="b", process="p2", status="malformed"}', values: 0+5x10}
+      - {series: 'paxon_api_errors_total{job="paxon", instance="c", process="p3", status="no quorum"}', values: 0+5x10}
     alert_rule_test:
       - {alertname: PaxonRequestsFailing, eval_time: 5m}
       - alertname: PaxonRequestsFailing
@@ -311,6 +378,9 @@ tests:
           - exp_labels: {severity: warning, job: paxon, process: p1}
             exp_annotations:
               summary: p1 of paxon keeps failing HTTP requests.
+          - exp_labels: {severity: warning, job: paxon, process: p3}
+            exp_annotations:
+              summary: p3 of paxon keeps failing HTTP requests.
 
   - interval: 1m
     input_series:

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"time"
 
 	"paxon/internal/dirs"
 	"paxon/node/durable"
@@ -36,7 +37,7 @@ func (dir unattached) Open(name string) (fs.File, error) {
 // exists reports whether a file is there. It opens the file's directory anew. Only that makes a client of NFS
 // with default options forget that the file was absent.
 func (a *attached) exists(name string) (bool, error) {
-	defer a.step(false)
+	defer a.step(0)
 	_, err := a.names.Lstat(name)
 	return err == nil, unlessAbsent(err)
 }
@@ -50,7 +51,7 @@ func (a *attached) content(name string) (content []byte, exists bool, err error)
 			return nil, false, err
 		}
 	}
-	defer a.step(false)
+	defer a.step(0)
 	f, err := a.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
@@ -67,14 +68,14 @@ func (a *attached) content(name string) (content []byte, exists bool, err error)
 }
 
 // list returns the names of the files in a directory. It calls step after each part.
-func list(root *os.Root, dir string, step func(bool)) (names []string, err error) {
+func list(root *os.Root, dir string, step func(time.Duration)) (names []string, err error) {
 	d, err := root.Open(dir)
 	if err != nil {
 		return nil, err
 	}
 	for {
 		part, err := d.Readdirnames(256)
-		step(false)
+		step(0)
 		if names = append(names, part...); errors.Is(err, io.EOF) {
 			return names, d.Close()
 		} else if err != nil {
@@ -93,11 +94,20 @@ func (a *attached) store(name string, content []byte) error {
 
 // replace is store without the fsync of the directory. A crash before that may bring back the old file.
 func (a *attached) replace(name string, content []byte) (err error) {
-	defer func() { a.step(err == nil) }()
+	defer a.timeFsync(time.Now(), &err)
 	return durable.SwapIn(a.root, path.Join(dirOf(a.self), name), a.flag, content)
 }
 
 func (a *attached) syncDir(dir string) (err error) {
-	defer func() { a.step(err == nil) }()
+	defer a.timeFsync(time.Now(), &err)
 	return durable.SyncDirIn(a.root, dir)
+}
+
+// timeFsync is the step of a write with an fsync. It is deferred, with the address of the write's error.
+func (a *attached) timeFsync(begun time.Time, err *error) {
+	if *err != nil {
+		a.step(0)
+		return
+	}
+	a.step(max(time.Since(begun), 1)) // A coarse clock may not have moved.
 }

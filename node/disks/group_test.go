@@ -60,6 +60,17 @@ func TestWritesShareAnFsyncAndAreDurableBeforeARead(t *testing.T) {
 	require.EqualValues(t, 21, atRead-before)
 }
 
+func TestFsyncsAreTimed(t *testing.T) {
+	p1, together := grouping(t, format(t, 1), nil)
+	var before disks.Status
+	together(func() {
+		before = p1.Status()[0]
+		p1.Write(0, 1, "v", func() {})
+	})
+	p1.read(0, 1)
+	require.Greater(t, p1.Status()[0].Forcing, before.Forcing)
+}
+
 func TestAGroupKeepsTheOrderOfAKey(t *testing.T) {
 	p1, together := grouping(t, format(t, 1), nil)
 	var seen []blocks

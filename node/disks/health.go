@@ -89,9 +89,11 @@ func (v *volume) adjustGrace() {
 	v.longest = 0
 }
 
-// step notes that the file system has answered, perhaps after an fsync.
-func (v *volume) step(fsynced bool) {
-	if v.silence.Store(0); fsynced {
+// step notes that the file system has answered, perhaps after an fsync that has taken a time.
+func (v *volume) step(fsync time.Duration) {
+	v.silence.Store(0)
+	if fsync > 0 {
+		v.forcing.Add(int64(fsync))
 		v.forces.Add(1)
 	}
 }

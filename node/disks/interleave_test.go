@@ -9,6 +9,7 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -139,7 +140,7 @@ func contentsOf(t *testing.T, root *os.Root) contents {
 func attachedBy(p process.ID, root *os.Root, names namespace) *attached {
 	return &attached{
 		path: root.Name(), root: root, names: names, onNFS: true, self: p,
-		id: founding("test", "set", 0, 1), step: func(bool) {}, own: map[uint64]any{},
+		id: founding("test", "set", 0, 1), step: func(time.Duration) {}, own: map[uint64]any{},
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"time"
 
 	"paxon/node/durable"
 )
@@ -76,7 +77,7 @@ func (a *attached) replaceMarked(base string, content []byte) (err error) {
 	if !a.onNFS {
 		return a.replace(base, content)
 	}
-	defer func() { a.step(err == nil) }()
+	defer a.timeFsync(time.Now(), &err)
 	name := path.Join(dirOf(a.self), base)
 	temporary := name + durable.TempSuffix
 	marked, err := a.exists(markOf(name))

@@ -197,7 +197,7 @@ func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
 
 // claim gives an empty directory an identity. If several processes do so at once, the first identity stays.
 func claim(root *os.Root, id identity) error {
-	names, err := list(root, ".", func(bool) {})
+	names, err := list(root, ".", func(time.Duration) {})
 	if err != nil {
 		return err
 	}

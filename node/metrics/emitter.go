@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"strings"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 )
@@ -21,6 +22,11 @@ func (e emitter) gauge(name, help string, value float64, labels ...string) {
 
 func (e emitter) counter(name, help string, value uint64, labels ...string) {
 	e <- prometheus.MustNewConstMetric(describe(name, help, labels), prometheus.CounterValue, float64(value))
+}
+
+// seconds emits a counter of time.
+func (e emitter) seconds(name, help string, value time.Duration, labels ...string) {
+	e <- prometheus.MustNewConstMetric(describe(name, help, labels), prometheus.CounterValue, value.Seconds())
 }
 
 // flag emits a gauge that is 1 or 0.

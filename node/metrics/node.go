@@ -32,7 +32,8 @@ func (b broadcaster) collect(out emitter) {
 	leader := b.Leader()
 	out.gauge("paxon_leader", "Number of the process that leads, 0 if this one knows none.", float64(leader))
 	out.flag("paxon_is_leader", "1 if this process takes itself for the leader.", leader == b.ID())
-	out.counter("paxon_leader_changes_total", "Leaders that the process has learned of, the first included.",
+	out.counter("paxon_leader_changes_total",
+		"Leaders that the process has learned of: also the first, and one that it had lost and found again.",
 		b.LeaderChanges())
 	for c := range omega.Cause(omega.Causes) {
 		out.counter("paxon_leaders_replaced_total", "Leaders that another one has followed, by the cause.",
@@ -77,6 +78,8 @@ func collectNode(out emitter, s node.Status) {
 			d.Busy.Seconds(), labels...)
 		out.counter("paxon_shared_disk_fsyncs_total", "Fsyncs that the process has made on the disk.",
 			d.Forces, labels...)
+		out.seconds("paxon_shared_disk_fsync_seconds_total", "Time that the fsyncs on the disk have taken.",
+			d.Forcing, labels...)
 		out.gauge("paxon_shared_disk_free_bytes", "Room left on the disk.", float64(d.Free), labels...)
 		out.gauge("paxon_shared_disk_size_bytes", "Total room, 0 if unknown.", float64(d.Size), labels...)
 		out.gauge("paxon_shared_disk_free_inodes", "Unused inodes.", float64(d.FreeInodes), labels...)
