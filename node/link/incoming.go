@@ -131,7 +131,7 @@ func (l *Links) host(conn net.Conn) {
 		return
 	}
 	if g.stream {
-		l.config.Stream(g.id, conn)
+		l.config.Stream(g.id, counted{conn, &l.peer(g.id).outgoing.counters})
 		return
 	}
 	i := l.peer(g.id).incoming

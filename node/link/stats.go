@@ -20,7 +20,8 @@ type Stats struct {
 	Refusal string
 }
 
-// PeerStats describes the link with one peer. Bytes include the headers of frames.
+// PeerStats describes the link with one peer. Bytes include the headers of frames, and all that the
+// streams with the peer have carried. A stream has no packets.
 type PeerStats struct {
 	// Connected says whether packets for this peer go out now.
 	Connected bool

@@ -60,6 +60,22 @@ func TestStreamsAreBoundedAndLeaveThePairAlone(t *testing.T) {
 	require.Same(t, before, pair())
 }
 
+func TestTheBytesOfStreamsAreCounted(t *testing.T) {
+	r := newRelays(t, 2)
+	p1, p2 := start(t, r, 1, echoing), start(t, r, 2, echoing)
+	conn := dialEcho(t, p1, 2)
+	const size = 1000
+	_, err := conn.Write(make([]byte, size))
+	require.NoError(t, err)
+	_, err = io.ReadFull(conn, make([]byte, size))
+	require.NoError(t, err)
+	p2.Close() // Its handler has then counted its last write.
+	dialer, server := p1.Stats().Peers[2], p2.Stats().Peers[1]
+	require.Equal(t, [2]uint64{size + 1, size + 2}, [2]uint64{dialer.BytesSent, dialer.BytesReceived})
+	require.Equal(t, [2]uint64{size + 2, size + 1}, [2]uint64{server.BytesSent, server.BytesReceived})
+	require.Zero(t, dialer.PacketsSent+dialer.PacketsReceived)
+}
+
 func TestLK4StreamsAreRefused(t *testing.T) {
 	introducing := func(c *Config) {
 		c.Introduce = func(process.ID) Introduction { return Introduction{} }

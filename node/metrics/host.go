@@ -65,9 +65,9 @@ func collectLink(out emitter, peer string, p link.PeerStats) {
 	count := func(name, help string, value uint64) { out.counter(name, help, value, "peer", peer) }
 	count("paxon_peer_connects_total", "Connections to the peer, the first one included.", p.Connects)
 	count("paxon_peer_sent_packets_total", "Packets sent to the peer.", p.PacketsSent)
-	count("paxon_peer_sent_bytes_total", "Bytes sent to the peer.", p.BytesSent)
+	count("paxon_peer_sent_bytes_total", "Bytes sent to the peer, snapshots included.", p.BytesSent)
 	count("paxon_peer_received_packets_total", "Packets received from the peer.", p.PacketsReceived)
-	count("paxon_peer_received_bytes_total", "Bytes received from the peer.", p.BytesReceived)
+	count("paxon_peer_received_bytes_total", "Bytes from the peer, snapshots included.", p.BytesReceived)
 	count("paxon_peer_dropped_packets_total", "Packets for the peer that were not sent.", p.Dropped)
 	count("paxon_peer_unknown_packets_total", "Packets of a type that one of the builds lacks.", p.Unknown)
 	count("paxon_peer_broken_connections_total", "Connections closed because of invalid data.", p.Broken)
