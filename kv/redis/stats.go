@@ -88,13 +88,13 @@ func (r refusal) String() string {
 	}[r]
 }
 
-const codes = 10
+const codes = 11
 
 // errorCodes are the first words of errors. Any other counts as the first.
 func errorCodes() [codes]string {
 	return [codes]string{
 		"ERR", "WRONGTYPE", "UNKNOWN", "TRYAGAIN", "EXECABORT", "CROSSSLOT", "NOAUTH", "WRONGPASS", "NOPROTO",
-		"OOM",
+		"OOM", "MISCONF",
 	}
 }
 
