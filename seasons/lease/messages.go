@@ -26,6 +26,12 @@ type Grant struct {
 // Release is RELEASE. Its sender counts no grant any more to its requests up to Last.
 type Release struct{ Last Request }
 
+// Periodic tells package costs that requests follow the clock, not the decisions.
+func (Request) Periodic() {}
+
+// Periodic tells package costs the same of their answers.
+func (Grant) Periodic() {}
+
 // WireTag implements wire.Tagged. An earlier build gets no RELEASE, and keeps its grant to the end.
 func (Release) WireTag() uint16 { return 2200 }
 
