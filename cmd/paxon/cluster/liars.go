@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/client"
+	"paxon/internal/ids"
 	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/seasons"
@@ -31,10 +32,30 @@ func CheckLiars(v seasons.Variant, processes int, liars []process.ID) error {
 	return nil
 }
 
+// RememberLiars adds liars that CheckLiars accepts to those of the earlier runs in the directory. A conviction
+// outlasts its run, so all of them count. The error is a *DirError if the variant tolerates fewer.
+func (l *Local) RememberLiars(liars []process.ID) error {
+	if len(liars) == 0 {
+		return nil
+	}
+	before := l.config.Liars
+	all := ids.Union(before, slices.Sorted(slices.Values(liars)))
+	if most := l.variant.Liars(l.config.Processes); len(all) > most {
+		return &DirError{
+			Dir: l.dir,
+			Came: fmt.Sprintf("has had the liars %v, which stay convicted, and would have %d with %v",
+				before, len(all), liars),
+			Expected: fmt.Sprintf("at most %d: give the same --liar, none, or a new directory", most),
+		}
+	}
+	l.config.Liars = all
+	return l.writeConfig()
+}
+
 // correct returns those of some processes that do not lie.
-func (r *run) correct(ids []process.ID) []process.ID {
+func (r *run) correct(some []process.ID) []process.ID {
 	lies := func(p process.ID) bool { return slices.Contains(r.Liars, p) }
-	return slices.DeleteFunc(slices.Clone(ids), lies)
+	return slices.DeleteFunc(slices.Clone(some), lies)
 }
 
 // witness asks a correct process for its view, and for its evidence, which must be valid.

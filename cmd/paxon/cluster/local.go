@@ -54,6 +54,8 @@ type Local struct {
 type localConfig struct {
 	Variant   string `json:"variant"`
 	Processes int    `json:"processes"`
+	// Liars are those of all runs so far. The file of an earlier release has none.
+	Liars []process.ID `json:"liars,omitempty"`
 }
 
 // DirError is a directory that cannot be used for a cluster.
@@ -79,7 +81,8 @@ func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, e
 
 func newLocal(executable, dir, name string, variant seasons.Variant, n int) (*Local, error) {
 	l := &Local{
-		executable: executable, dir: dir, name: name, variant: variant, config: localConfig{variant.Name, n},
+		executable: executable, dir: dir, name: name, variant: variant,
+		config: localConfig{Variant: variant.Name, Processes: n},
 	}
 	all, _ := split(n, nil)
 	if err := l.remember(variant.Recovers && Survives(variant, n, all)); err != nil {
@@ -129,8 +132,7 @@ func directly(_, _ process.ID, listens string) (string, error) { return listens,
 // remember compares the configuration with that of the last run on this directory, or writes it down for the
 // next one. All processes crash at the end of a run: a cluster that does not survive this cannot continue.
 func (l *Local) remember(survives bool) error {
-	path := filepath.Join(l.dir, "cluster.json")
-	text, err := os.ReadFile(path)
+	text, err := os.ReadFile(l.configPath())
 	if errors.Is(err, os.ErrNotExist) {
 		if _, err := os.Stat(filepath.Join(l.dir, "kv.json")); err == nil {
 			return &DirError{
@@ -141,11 +143,7 @@ func (l *Local) remember(survives bool) error {
 		if err := launch.CheckUnused(l.dir, l.config.Processes); err != nil {
 			return err
 		}
-		text, err = json.Marshal(l.config)
-		if err != nil {
-			return err
-		}
-		return durable.Replace(vfs.Default, path, append(text, '\n'))
+		return l.writeConfig()
 	}
 	if err != nil {
 		return err
@@ -157,7 +155,7 @@ func (l *Local) remember(survives bool) error {
 			Dir: l.dir, Came: "has a cluster.json that cannot be read: " + err.Error(),
 			Expected: "that of an earlier run, or a new directory",
 		}
-	case before != l.config:
+	case before.Variant != l.config.Variant || before.Processes != l.config.Processes:
 		return &DirError{
 			Dir:      l.dir,
 			Came:     fmt.Sprintf("belongs to %d processes of %s", before.Processes, before.Variant),
@@ -172,7 +170,18 @@ func (l *Local) remember(survives bool) error {
 			Expected: "a new directory",
 		}
 	}
+	l.config.Liars = before.Liars
 	return nil
+}
+
+func (l *Local) configPath() string { return filepath.Join(l.dir, "cluster.json") }
+
+func (l *Local) writeConfig() error {
+	text, err := json.Marshal(l.config)
+	if err != nil {
+		return err
+	}
+	return durable.Replace(vfs.Default, l.configPath(), append(text, '\n'))
 }
 
 // path is the file of one process with a suffix, or its storage directory without one.

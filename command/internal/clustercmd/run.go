@@ -130,6 +130,9 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 	if err != nil {
 		return o.Program.ForeignVariant(err)
 	}
+	if err := local.RememberLiars(o.liars()); err != nil {
+		return err
+	}
 	for _, id := range o.liars() {
 		local.Lie(id, liar.Format(liar.Equivocator()))
 	}
