@@ -56,6 +56,8 @@ Kinds of fault:
   disk-full  like disk-hang, but writes fail, for lack of permission; reads succeed
   disk-gone  like disk-hang, but the disks vanish
 
+A fault that never occurs with the variant is refused, unless it comes from "all".
+
 The table counts a fault of shared disks only if it shows in the status of a
 process. A leader that alone has lost two disks must give up the lead.
 

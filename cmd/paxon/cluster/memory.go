@@ -17,20 +17,20 @@ const memoryName = "memory"
 
 // PlaceMemory makes the cluster of a directory use segments, in a new directory below parent. It returns that
 // of the segments. Call it before NewLocal. A cluster that has run before keeps its segments. The error is a
-// *DirError if it has none.
+// *DirError if it has none, or has them elsewhere.
 func PlaceMemory(dir, parent string) (string, error) {
 	link := filepath.Join(dir, memoryName)
+	parent, err := filepath.Abs(parent)
+	if err != nil {
+		return "", err
+	}
 	if exists(link) {
-		return link, nil
+		return link, checkPlace(dir, parent)
 	}
 	if exists(filepath.Join(dir, "cluster.json")) {
 		return "", &DirError{
 			Dir: dir, Came: "has a cluster without shared memory", Expected: "a new directory",
 		}
-	}
-	parent, err := filepath.Abs(parent)
-	if err != nil {
-		return "", err
 	}
 	segments, err := os.MkdirTemp(parent, "paxon-")
 	if err != nil {
@@ -40,6 +40,28 @@ func PlaceMemory(dir, parent string) (string, error) {
 		return "", errors.Join(err, os.Remove(segments))
 	}
 	return segments, nil
+}
+
+// checkPlace returns a *DirError unless the segments that a directory has kept are below an absolute parent.
+func checkPlace(dir, parent string) error {
+	segments := filepath.Join(dir, memoryName)
+	target, err := os.Readlink(segments)
+	if err == nil { // Otherwise they are in the directory itself.
+		segments = target
+	}
+	if sameDirectory(filepath.Dir(segments), parent) {
+		return nil
+	}
+	return &DirError{
+		Dir: dir, Came: fmt.Sprintf("has its shared memory in %s, not below %s", segments, parent),
+		Expected: "the --memory of its first run, no --memory, or a new directory",
+	}
+}
+
+func sameDirectory(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return a == b || errA == nil && errB == nil && os.SameFile(first, second)
 }
 
 func exists(path string) bool {

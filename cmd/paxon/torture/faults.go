@@ -7,7 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"paxon/cmd/paxon/cluster"
 	"paxon/process"
+	"paxon/seasons"
 )
 
 // Kind is a kind of fault.
@@ -62,6 +64,29 @@ const (
 
 // Shared reports whether the kind needs shared disks.
 func (k Kind) Shared() bool { return k == DiskHang || k == DiskFull || k == DiskGone }
+
+// Needs says what a variant with so many processes lacks for the kind to occur, as in "expected a variant
+// with shared disks". It is empty if the variant lacks nothing.
+func (k Kind) Needs(v seasons.Variant, processes int) string {
+	all := make([]process.ID, processes)
+	for i := range all {
+		all[i] = process.ID(i + 1)
+	}
+	withoutRestart := slices.Contains([]Kind{Kill, Stop, Limp, Partition, Delay}, k)
+	switch {
+	case k.Shared() && !v.Disks:
+		return "with shared disks"
+	case withoutRestart || k.Shared():
+		return ""
+	case !v.Recovers:
+		return "whose processes restart"
+	case k == Members && !Editable(v):
+		return "whose members can change"
+	case k == Move && !cluster.Survives(v, processes, all):
+		return "that survives the crash of all processes"
+	}
+	return ""
+}
 
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {

@@ -50,6 +50,9 @@ type signer func(context.Context) (*client.Quorum, error)
 func (c *Connection) signing(processes []*client.Client) (signer, error) {
 	files := secure.KeyFiles{Private: c.value("signing-key"), Public: c.value("public-keys")}
 	switch {
+	case files.Private == "" && files.Public != "" && c.flags.Changed("public-keys"):
+		// The variable alone is no mistake: it is also for the command status.
+		return nil, c.wrong("public-keys", errors.New("no key is given: expected --signing-key too"))
 	case files.Private == "" && c.value("liars") == "":
 		return nil, nil
 	case files.Private == "":

@@ -59,6 +59,7 @@ func TestSendAndTailTrustNoSingleProcess(t *testing.T) {
 
 	for expected, args := range map[string][]string{
 		"--liars: no key is given":     {"--liars", "1"},
+		"--public-keys: no key is":     {public},
 		"expected --public-keys too":   {"--signing-key", keys.Private},
 		"name all processes":           {private, public, "--liars", "2"},
 		`--liars: "x": expected a n`:   {private, public, "--liars", "x"},
@@ -69,4 +70,13 @@ func TestSendAndTailTrustNoSingleProcess(t *testing.T) {
 		require.ErrorContains(t, err, expected)
 		require.ErrorAs(t, err, new(*cli.UsageError))
 	}
+}
+
+func TestTheVariableOfThePublicKeysNeedsNoSigningKey(t *testing.T) {
+	t.Setenv("PAXON_PUBLIC_KEYS", "public.keys")
+	c := Connection{flags: pflag.NewFlagSet("", pflag.ContinueOnError)}
+	c.AddSigning(c.flags)
+	sign, err := c.signing(nil)
+	require.NoError(t, err)
+	require.Nil(t, sign)
 }

@@ -83,11 +83,10 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 		if err == nil && v.Liars == nil && o.Lies != "" {
 			err = cli.Usagef("--lies with %s: expected a Byzantine variant, such as byzantine+fall", v.Name)
 		}
-		if err == nil && !v.Disks {
-			if o.Faults != cli.Everything && slices.ContainsFunc(kinds, torture.Kind.Shared) {
-				err = cli.Usagef("--faults %s with %s: expected a variant with shared disks",
-					o.Faults, v.Name)
-			}
+		if err == nil {
+			err = o.checkFaults(v, kinds)
+		}
+		if !v.Disks {
 			kinds = slices.DeleteFunc(kinds, torture.Kind.Shared)
 		}
 		return []seasons.Variant{v}, kinds, err
@@ -97,6 +96,20 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 		variants = append(variants, e.Variant)
 	}
 	return variants, kinds, nil
+}
+
+// checkFaults refuses a fault that is given by name, and never occurs with a variant.
+func (o Options) checkFaults(v seasons.Variant, kinds []torture.Kind) error {
+	if o.Faults == cli.Everything {
+		return nil
+	}
+	for _, k := range kinds {
+		if needs := k.Needs(v, v.Usual(o.Processes)); needs != "" {
+			return cli.Usagef("--faults %s with %s: expected a variant %s, or a list without %s",
+				o.Faults, v.Name, needs, k)
+		}
+	}
+	return nil
 }
 
 // rate is the bandwidth of a history. With all faults, every fifth seed has thin links. A Byzantine
