@@ -17,7 +17,8 @@ func (c *cluster) aligned() bool {
 }
 
 // begin begins the measured time. The processes without a load begin first, so that their costs cover all
-// messages that the loads count. Aligned loads count from their last answer, so the costs begin just after one.
+// messages that the loads count. An aligned load counts from its last answer, so the costs begin just after
+// a burst.
 func (c *cluster) begin(ctx context.Context, at []process.ID) (map[*remote]reply, error) {
 	asked := request{Do: doBegin, Profile: c.run.Profiles != "", Slice: c.run.Timeline}
 	loaded, others := c.byLoad(at)

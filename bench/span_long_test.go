@@ -22,7 +22,7 @@ func TestCostsCoverTheWholeBroadcast(t *testing.T) {
 	require.GreaterOrEqual(t, math.Round(r.Forces*float64(r.Messages)), 2.)
 }
 
-// TestBurstsAreCountedWhole has answers come once in each round trip, and a duration that is no multiple of it.
+// TestBurstsAreCountedWhole has an answer in each round trip, and a duration that is no multiple of that.
 // No closed loop gets more than one answer in a round trip for each message in flight.
 func TestBurstsAreCountedWhole(t *testing.T) {
 	const trip = 400 * time.Millisecond

@@ -32,8 +32,7 @@ A Byzantine variant gets enough processes for one liar, and certificates and key
 in DIR/certs. --liar makes a process sign two proposals for each instance that it
 leads. The leaders before it are restarted, so that it leads when the first line
 is sent. Only correct processes get lines and are checked. The proof against the
-liar follows the table. It outlasts the run, so the liars of all runs with one
---dir count together.
+liar follows the table. The liars of all runs with one --dir count together.
 
 --dir keeps the storage of the processes. The next run with the same directory
 continues the cluster, but checks and writes only the new lines. The shared

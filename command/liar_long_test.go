@@ -30,7 +30,11 @@ func TestClusterWithALiar(t *testing.T) {
 	require.Equal(t, process.ID(3), report.Evidence[0].Liar)
 	require.True(t, report.Evidence[0].Proves(verifier))
 
-	r := paxon(t, "more", "cluster", "--variant", "byzantine+fall", "--dir", dir)
+	r := paxon(t, "more", "cluster", "--variant", "byzantine+fall", "--dir", dir, "--liar", "2")
+	require.NotZero(t, r.status)
+	require.Contains(t, r.stderr, "has had the liars [p3]")
+
+	r = paxon(t, "more", "cluster", "--variant", "byzantine+fall", "--dir", dir)
 	require.Zero(t, r.status, r.stderr)
 	require.Contains(t, r.stdout, "p3 has lied", "the evidence outlasts the run")
 }

@@ -93,13 +93,13 @@ func TestTortureUsage(t *testing.T) {
 		"--variant winter=5":     "winter",
 		"--processes 3 leftover": "expected none",
 		"--network wireless":     "--network \"wireless\": expected proxies or namespaces",
-		"--network namespaces --faults kill,delay":   "expected no delay with --network namespaces",
-		"--network namespaces --bandwidth 1Mbit":     "--bandwidth with --network namespaces: expected proxies",
-		"--variant crash-stop --faults stop,restart": "whose processes restart, or a list without restart",
-		"--variant crash-stop --faults full":         "whose processes restart",
-		"--variant byzantine --faults members":       "whose members can change",
-		"--variant winter --faults move":             "that survives the crash of all processes",
-		"--bandwidth 100":                            "--bandwidth \"100\": expected bits a second",
+		"--network namespaces --faults kill,delay": "expected no delay with --network namespaces",
+		"--network namespaces --bandwidth 1Mbit":   "--bandwidth with --network namespaces: expected proxies",
+		"--variant crash-stop --faults restart":    "whose processes restart, or a list without restart",
+		"--variant crash-stop --faults full":       "whose processes restart",
+		"--variant byzantine --faults members":     "whose members can change",
+		"--variant winter --faults move":           "that survives the crash of all processes",
+		"--bandwidth 100":                          "--bandwidth \"100\": expected bits a second",
 	} {
 		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
 		assert.Equal(t, shell.StatusUsage, r.status, args)

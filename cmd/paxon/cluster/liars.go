@@ -32,8 +32,8 @@ func CheckLiars(v seasons.Variant, processes int, liars []process.ID) error {
 	return nil
 }
 
-// RememberLiars adds liars that CheckLiars accepts to those of the earlier runs in the directory. A conviction
-// outlasts its run, so all of them count. The error is a *DirError if the variant tolerates fewer.
+// RememberLiars adds liars that CheckLiars accepts to those of the earlier runs in the directory. A
+// conviction outlasts its run, so all of them count. The error is a *DirError if the variant tolerates fewer.
 func (l *Local) RememberLiars(liars []process.ID) error {
 	if len(liars) == 0 {
 		return nil

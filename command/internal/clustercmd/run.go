@@ -130,11 +130,8 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 	if err != nil {
 		return o.Program.ForeignVariant(err)
 	}
-	if err := local.RememberLiars(o.liars()); err != nil {
+	if err := o.corrupt(local); err != nil {
 		return err
-	}
-	for _, id := range o.liars() {
-		local.Lie(id, liar.Format(liar.Equivocator()))
 	}
 	bar := cli.NewBar(notes, input.Size(), progressbar.OptionShowBytes(true),
 		progressbar.OptionSetDescription("broadcasting"))
@@ -158,6 +155,17 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 		return printJSON(out, variant.Name, o.liars(), report)
 	}
 	return printTable(out, variant, o.liars(), report)
+}
+
+// corrupt makes the liars lie, unless the directory would then have had too many.
+func (o Options) corrupt(local *cluster.Local) error {
+	if err := local.RememberLiars(o.liars()); err != nil {
+		return err
+	}
+	for _, id := range o.liars() {
+		local.Lie(id, liar.Format(liar.Equivocator()))
+	}
+	return nil
 }
 
 func windowOf(crashes []cluster.Crash) cluster.Window {
