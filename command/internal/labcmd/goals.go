@@ -11,6 +11,8 @@ import (
 	"text/tabwriter"
 	"unicode"
 
+	"golang.org/x/text/unicode/norm"
+
 	"paxon/command/internal/cli"
 	"paxon/internal/text"
 	"paxon/sim/tell"
@@ -49,6 +51,13 @@ func Goals(key string, roster []string, out io.Writer) error {
 func visible(name string) string {
 	isInvisible := func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
 	return strings.TrimFunc(name, isInvisible)
+}
+
+// spellings are the texts that look like the name of a submission. A roster and a file system may encode an
+// accent differently.
+func spellings(name string) []string {
+	seen := visible(name)
+	return slices.Compact([]string{name, seen, norm.NFC.String(seen), norm.NFD.String(seen)})
 }
 
 // csvSyntax finds the quotes and separators of a CSV file. "Lovelace, Ada" has none.
@@ -92,8 +101,7 @@ func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, 
 		names = append(names, student[:at], student[at+1:])
 	}
 	for _, name := range names {
-		// A goal that was handed out for a name with invisible characters counts for a folder that has them.
-		for _, spelling := range slices.Compact([]string{name, visible(name)}) {
+		for _, spelling := range spellings(name) {
 			r = judge.Lab6(judge.Options{}, labs.GoalOf(key, spelling), s.schedule)
 			if r.Verdict.Passed {
 				return r, nil

@@ -47,3 +47,9 @@ func TestAFolderWithTheNameOfASpreadsheet(t *testing.T) {
 		assert.Equal(t, want, r.Verdict.Passed, "%q", learner)
 	}
 }
+
+func TestAnAccentHasTwoSpellings(t *testing.T) {
+	const composed, decomposed = "ren\u00e9", "rene\u0301"
+	assert.Contains(t, spellings(composed), decomposed)
+	assert.Contains(t, spellings(decomposed), composed)
+}
