@@ -22,7 +22,7 @@ type place struct {
 	owner  string    // The student, if its name is one of a course system.
 	author string    // The same for a Go file in it.
 	lab    *labs.Lab // What it answers, or nil.
-	other  bool      // That answer is one to another lab or story than the graded one.
+	others []string  // The labs or stories that it answers, unless the graded one is among them.
 	err    error     // Why it cannot be read.
 	inside []*place  // Its entries, if it is no answer.
 }
@@ -100,7 +100,7 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
 		if !strings.EqualFold(filepath.Ext(path), ".zip") {
 			p.lab, p.err = e.fileLab(path)
-			p.other = e.isOther(p)
+			p.others = e.subject.othersAt(p.path, p.lab)
 			return p
 		}
 		if archives++; archives > mostArchives {
@@ -122,10 +122,10 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 	// The files of several students are no package.
 	if p.err = cmp.Or(err, ctx.Err()); p.err == nil && (p.author == "" || len(owners) <= 2) {
 		p.lab, p.err = folderLab(p.path)
-		p.other = e.isOther(p)
+		p.others = e.subject.othersAt(p.path, p.lab)
 	}
-	if p.other && p.lab.Link != "" { // The answer may lie beside that link.txt.
-		p.lab, p.other = nil, false
+	if p.isOther() && p.lab.Link != "" { // The answer may lie beside that link.txt.
+		p.lab, p.others = nil, nil
 	}
 	for _, entry := range entries {
 		name, path := filepath.Join(name, entry.Name()), filepath.Join(p.path, entry.Name())
@@ -140,10 +140,6 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 		}
 	}
 	return p
-}
-
-func (e *explorer) isOther(p *place) bool {
-	return p.lab != nil && !e.subject.hasAnswer(*p.lab, p.path)
 }
 
 func (e *explorer) unpack(ctx context.Context, p *place, most size) error {
@@ -211,14 +207,6 @@ func (p *place) holds() bool {
 	return p.lab != nil || p.err != nil || slices.ContainsFunc(p.inside, (*place).holds)
 }
 
-// isAnswer says whether a place answers the graded lab or story.
-func (p *place) isAnswer() bool { return p.lab != nil && !p.other }
-
-// mayAnswer says whether a place has an answer to the graded lab or story, or might have one.
-func (p *place) mayAnswer() bool {
-	return p.isAnswer() || p.err != nil || slices.ContainsFunc(p.inside, (*place).mayAnswer)
-}
-
 // isStray says whether a place is a course system's own file.
 func (p *place) isStray() bool {
 	base := filepath.Base(p.name)
@@ -230,17 +218,19 @@ func (p *place) isStray() bool {
 // system, or if it comes alone and has several answers to what is graded.
 func (p *place) submissions(alone bool) (all []*place) {
 	holders := slices.DeleteFunc(slices.Clone(p.inside), func(q *place) bool { return !q.mayAnswer() })
+	isClass := alone && (len(holders) > 1 || p.repeatsOtherWork())
 	var owned []*place
 	for _, q := range p.inside {
 		if q.owner != "" {
 			owned = append(owned, q)
 		} else {
-			all = append(all, q.submissions(alone && len(holders) == 1)...)
+			isWrapped := alone && !isClass && (len(holders) == 0 || q == holders[0])
+			all = append(all, q.submissions(isWrapped)...)
 		}
 	}
 	owned = gathered(owned)
 	unwrapped := (len(holders) == 1 || alone) && len(owned) == 0 && len(all) > len(p.inside)
-	if len(owned) < 2 && (!alone || len(holders) < 2) && !unwrapped {
+	if len(owned) < 2 && !isClass && !unwrapped {
 		return []*place{p}
 	}
 	slices.SortFunc(owned, func(a, b *place) int { return cmp.Compare(a.owner, b.owner) })

@@ -111,6 +111,14 @@ func TestAStudentAloneIsAsInABatch(t *testing.T) {
 	}{
 		{"6", "ada lab6 [lab1]", []string{"lab1/a.go", "package lab1", "lab6/link.txt", answer}},
 		{"1", "ada lab1 [lab6]", []string{"lab1/a.go", "package lab1", "lab6/link.txt", answer}},
+		{
+			"1", "ada lab1 [lab2 old]",
+			[]string{"lab1/a.go", "package lab1", "lab2/a.go", "package lab2", "old/a.go", "package lab2"},
+		},
+		{
+			"1", "ada lab1 [stories]",
+			[]string{"lab1/a.go", "package lab1", "stories/a", story, "stories/b", story, "stories/c", story},
+		},
 		{"", "ada lab6 [README.md]", []string{"README.md", story, "lab6/link.txt", answer}},
 		{"", "ada lab1 [README.md]", []string{"README.md", story, "lab1/a.go", "package lab1"}},
 		{"6", "ada lab6 [link.txt]", []string{"link.txt", story, "lab6/link.txt", answer}},
@@ -136,6 +144,13 @@ func TestAClassKeepsTheStudentWithAnotherLab(t *testing.T) {
 	assert.Equal(t, []string{"x/ada ada []", "x/bob: it has no answer to this lab (bob)", "x/cy cy []"},
 		found(t, "1", "x", "x/ada/a.go", "package lab1", "x/bob/a.go", "package lab2",
 			"x/cy/a.go", "package lab1"))
+	class := []string{"x/y/ada/a.go", "package lab1"}
+	for _, name := range []string{"bob", "cy", "eve"} {
+		class = append(class, "x/y/"+name+"/a.go", "package lab2")
+	}
+	for _, lab := range []string{"1", "3"} {
+		assert.Len(t, found(t, lab, "x", class...), 4, "hardly anybody has answered lab %s", lab)
+	}
 }
 
 func TestArchivesShareALimit(t *testing.T) {

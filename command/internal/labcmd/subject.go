@@ -1,6 +1,7 @@
 package labcmd
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -24,20 +25,29 @@ func labSubject(flag string) subject {
 	return u
 }
 
-// hasAnswer says whether the answer to some lab at a path is one to the subject.
-func (u subject) hasAnswer(l labs.Lab, path string) bool {
+// othersAt names the labs or stories that the answer to a lab at a path is meant for. It returns nil if the
+// subject is among them, or if the lab is nil.
+func (u subject) othersAt(path string, l *labs.Lab) (names []string) {
+	if l == nil {
+		return nil
+	}
+	var links []string
+	if l.Link != "" {
+		s, _ := readSubmission(path) // Its lab is known, so it can be read.
+		links = teach.SplitLinks(s.schedule)
+	}
+	isGradedLab := u.lab == "" || u.lab == l.Name()
+	fits := len(links) == 0 && u.story == "" || slices.ContainsFunc(links, u.hasLink)
 	switch {
-	case u.lab != "" && u.lab != l.Name():
-		return false
-	case l.Link == "":
-		return u.story == ""
+	case isGradedLab && fits:
+		return nil
+	case len(links) == 0:
+		return []string{l.Name()}
 	}
-	s, _ := readSubmission(path) // Its lab is known, so it can be read.
-	links := teach.SplitLinks(s.schedule)
-	if len(links) == 0 {
-		return u.story == "" // Lab 6 also takes a schedule.
+	for _, link := range links {
+		names = append(names, cmp.Or(linkField(link, "story"), l.Name()))
 	}
-	return slices.ContainsFunc(links, u.hasLink)
+	return names
 }
 
 // hasLink says whether a link is meant for the subject. That of a run alone names no story, and a run for
@@ -58,4 +68,36 @@ func linkField(link, key string) string {
 		}
 	}
 	return ""
+}
+
+// isAnswer says whether a place answers the graded lab or story.
+func (p *place) isAnswer() bool { return p.lab != nil && !p.isOther() }
+
+// isOther says whether a place answers only other labs or stories.
+func (p *place) isOther() bool { return len(p.others) > 0 }
+
+// repeatsOtherWork says whether several entries answer the same other lab or story. That shows a class even
+// if hardly anybody has answered the graded one. Two may be a student's answer and a copy of it.
+func (p *place) repeatsOtherWork() bool {
+	const several = 3
+	entries := map[string]map[*place]bool{}
+	for _, entry := range p.inside {
+		for _, q := range entry.all((*place).isOther) {
+			for _, name := range q.others {
+				if entries[name] == nil {
+					entries[name] = map[*place]bool{}
+				}
+				entries[name][entry] = true
+				if len(entries[name]) == several {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// mayAnswer says whether a place has an answer to the graded lab or story, or might have one.
+func (p *place) mayAnswer() bool {
+	return p.isAnswer() || p.err != nil || slices.ContainsFunc(p.inside, (*place).mayAnswer)
 }
