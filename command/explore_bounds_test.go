@@ -49,7 +49,7 @@ func TestAFlagOfExploreReplacesOnlyItsOwnDefault(t *testing.T) {
 		"paxos --max-states 0":   {"consensus", "consensus --crashes 1 --recoveries 1 --max-states 0"},
 		"crash-stop --crashes 1": {"consensus"},
 
-		"paxos --max-states 90000":         {"consensus", "consensus --crashes 1 --recoveries 1 --max-states 90000"},
+		"paxos --max-states 500000":        {"consensus", crash + "0"},
 		"multi --crashes 1 --recoveries 1": {"consensus", contended},
 	} {
 		assert.Equal(t, searches, linesAfter(shallow(t, flags), "--part "), flags)
@@ -83,7 +83,8 @@ func TestExploreTakesItsOwnAdvice(t *testing.T) {
 	advice := regexp.MustCompile(`\((--timers|--(?:crashes|rounds|instances) \d[^)]*)\)`)
 	for _, flags := range []string{
 		"byzantine+fall --crashes 1 --recoveries 1", "paxos --part caspaxos", "paxos --part machine",
-		"paxos --part tob --handed 2", "crash-stop --part consensus", "crash-stop --part register --crashes 1",
+		"paxos --part tob --handed 2", "crash-stop --part consensus",
+		"crash-stop --part register --crashes 1",
 	} {
 		out := shallow(t, flags)
 		all := advice.FindAllStringSubmatch(out, -1)

@@ -39,7 +39,8 @@ Each run has some of the allowed kinds of fault:
 Every second run (seeds 1, 3, 5 and so on) has failover, as real processes do by
 default. Only these runs have hints, stops and pauses. In some of them a process
 has another setting, such as that of an earlier build. In the other runs each
-process waits for its time-out. --failover all or none changes that.
+process waits for its time-out. --failover all or none changes that. Byzantine
+variants never have failover.
 
 Every third run (seeds 2, 5, 8 and so on) also changes the members, if the variant
 allows it. It adds, replaces and removes processes, moves the leader, and changes
@@ -51,6 +52,10 @@ on) also has thin links: each process has a limit of bandwidth, and messages hav
 some KiB. Half of these runs are twice as long, and have no fault but the absence
 of one follower. The processes must then keep their leader, deliver as fast as the
 links allow, and get each byte about once. --links gives all runs one kind.
+
+With --links uneven, a minority of the processes is slow, frozen or cut off for
+long. These runs have a load and faults of their own, whatever --broadcasts,
+--together and --faults say. They need crashes and partitions among the faults.
 
 Of the runs without membership changes, two in five (seeds 1, 4, 6, 9, 16 and so
 on) aim faults at recoveries. They cut a process off when it begins to lead, or

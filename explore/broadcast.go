@@ -24,8 +24,9 @@ type BroadcastBounds struct {
 	// Together is how many of them it broadcasts in one call, and so in one frame; 0 is for one.
 	Together int
 	// Handed is a process that also gets the messages of p1, one by one, from a client that names them; 0
-	// is for none. The client must know the names that p1 gives. So no process may crash, and p1 must broadcast
-	// all its messages in one call: a search may leave a call out, and the next one then takes its names.
+	// is for none. The client must know the names that p1 gives. So no process may crash, and p1 must
+	// broadcast all its messages in one call: a search may leave a call out, and the next one then takes its
+	// names.
 	Handed process.ID
 	// Elections is how often each process, from p1 on, is told of another leader. All proposers in this
 	// list may be elected.

@@ -36,7 +36,8 @@ func (o *Options) bounds() string {
 		o.boundProposers(&e)
 	}
 	if len(o.Rounds) > 0 {
-		e.bound(count(o.Instances, "instance", "instances"), "more instances", "--instances %d", o.Instances+1)
+		instances := count(o.Instances, "instance", "instances")
+		e.bound(instances, "more instances", "--instances %d", o.Instances+1)
 	}
 	o.boundFaults(&e)
 	o.boundTimers(&e)

@@ -88,32 +88,6 @@ func (o *Options) plan() error {
 	return nil
 }
 
-// checkUse refuses the flags that a valid setting has no use for. Package setting lets them pass, because
-// saved schedules may have their values.
-func (o *Options) checkUse() error {
-	switch {
-	case o.Part == setting.CASPaxos && o.Instances != 1:
-		return fmt.Errorf("--instances %d with --part caspaxos: expected 1, because --changes are for one key",
-			o.Instances)
-	case o.Recoveries > 0 && o.Crashes == 0:
-		return fmt.Errorf("--recoveries %d without a crash: expected --crashes 1 or more", o.Recoveries)
-	case !o.given("proposers"):
-		return nil
-	case o.Liar > 0 || o.Part != setting.Register && o.Part != setting.Consensus:
-		return fmt.Errorf("--proposers with part %s of %s: it is for registers and consensus without a liar",
-			o.Part, o.Variant)
-	case len(o.proposing()) > 0 && len(o.proposing()) != o.Proposers:
-		return fmt.Errorf("--proposers %d with --rounds %s, which has %s: expected one number of rounds, "+
-			"or the list alone", o.Proposers, o.Text.Rounds, count(len(o.proposing()), "proposer", "proposers"))
-	}
-	return nil
-}
-
-// proposing is the rounds of the processes that have any.
-func (o *Options) proposing() []int {
-	return slices.DeleteFunc(slices.Clone(o.Rounds), func(rounds int) bool { return rounds == 0 })
-}
-
 // checkNumber refuses a number of processes that the variant does not take. Others are for Config to refuse.
 func (o *Options) checkNumber() error {
 	v, err := replay.In(o.Catalog).Variant(o.Variant)

@@ -32,6 +32,10 @@ func (o *Options) searches() ([]*Options, error) {
 			return nil, err
 		}
 	}
+	restarts := func(one *Options) bool { return one.AsPrinted && one.Recoveries > 0 }
+	if o.AsPrinted && !slices.ContainsFunc(all, restarts) {
+		return nil, cli.Usagef("--as-printed without a restart: expected --crashes 1 --recoveries 1, or more")
+	}
 	repeats := func(one *Options) bool { // The model may allow no crash, or no restart.
 		return one.crashes && one.faults() == all[0].faults()
 	}
@@ -39,7 +43,7 @@ func (o *Options) searches() ([]*Options, error) {
 }
 
 // choose lists the searches. Without --part they depend on what the variant has changed: searches of
-// consensus, one of the broadcast, or both. A flag holds for each search that can use it, and takes none away.
+// consensus, one of the broadcast, or both. A flag holds for each search that can use it.
 func (o *Options) choose() ([]*Options, error) {
 	v, is := o.variant()
 	if !is || o.given("part") || o.Table || v.Liars != nil || v.Rows {
@@ -117,7 +121,8 @@ func (o *Options) ofBroadcast(afterConsensus bool) *Options {
 		return &one
 	}
 	one.AsPrinted = false
-	one.Given = slices.DeleteFunc(slices.Clone(o.Given), func(flag string) bool { return flag == "proposers" })
+	proposers := func(flag string) bool { return flag == "proposers" }
+	one.Given = slices.DeleteFunc(slices.Clone(o.Given), proposers)
 	rounds, _ := setting.ParseNumbers(o.Text.Rounds) // The plan of consensus reports a mistake.
 	if len(rounds) > 1 {
 		one.Text.Rounds = fmt.Sprint(slices.Max(rounds))
@@ -129,7 +134,8 @@ func (o *Options) ofBroadcast(afterConsensus bool) *Options {
 func (o *Options) chosen() string {
 	text := "--part " + string(o.Part)
 	if o.crashes {
-		text += fmt.Sprintf(" --crashes %d --recoveries %d --max-states %d", o.Crashes, o.Recoveries, o.States)
+		text += fmt.Sprintf(" --crashes %d --recoveries %d --max-states %d",
+			o.Crashes, o.Recoveries, o.States)
 	}
 	if o.Part == setting.Broadcast {
 		text += fmt.Sprintf(" --broadcasts %s --elections %s --instances %d",
@@ -167,8 +173,9 @@ func printScope(w io.Writer, searches []*Options) error {
 func checkCameTo(only string, checked []string) error {
 	switch {
 	case only == sim.Termination:
-		return errors.New("a search checks no progress, because it may lose any message for ever, so it has " +
-			"checked nothing of TO1 but its clause on expiry: expected another property; the command sim checks TO1")
+		return errors.New("a search checks no progress, because it may lose any message for ever, " +
+			"so it has checked nothing of TO1 but its clause on expiry: expected another property; " +
+			"the command sim checks TO1")
 	case only == explore.NoPanic || slices.Contains(checked, only): // Each step checks the first.
 		return nil
 	}

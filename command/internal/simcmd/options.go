@@ -116,9 +116,8 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 		if err := codable.Check(v); err != nil {
 			return nil, fmt.Errorf("no real process can run %s: %w", v.Name, err)
 		}
-		if o.Joins && v.Fixed != "" {
-			return nil, cli.Usagef("--joins with %s, where %s: expected a variant whose members can change",
-				v.Name, v.Fixed)
+		if err := o.checkMembers(v); err != nil {
+			return nil, err
 		}
 		of, err := o.kinds(v, faults)
 		if err != nil {
@@ -127,6 +126,19 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 		kinds = append(kinds, of...)
 	}
 	return kinds, o.checkFiles(kinds)
+}
+
+// checkMembers refuses the flags that ask for changes of the members, if a variant allows none.
+func (o *Options) checkMembers(v seasons.Variant) error {
+	const refusal = "--%s with %s, where %s: expected a variant whose members can change"
+	switch {
+	case v.Fixed == "":
+	case o.Joins:
+		return cli.Usagef(refusal, "joins", v.Name, v.Fixed)
+	case o.given("edits") && o.Edits > 0 && o.Variant != cli.Everything:
+		return cli.Usagef(refusal, "edits", v.Name, v.Fixed)
+	}
+	return nil
 }
 
 // faults is a configuration that has only the faults, the upsets, the links, and which runs have failover or
@@ -149,7 +161,24 @@ func (o *Options) faults() (sim.Config, error) {
 	if !slices.Contains([]sim.Aiming{"", sim.AimSome, sim.AimAll, sim.AimNone}, c.Aim) {
 		return c, cli.Usagef("--aim %q: expected some, all or none", o.Aim)
 	}
-	return c, nil
+	return c, o.checkUneven(c)
+}
+
+// checkUneven refuses flags with which no run is uneven, or which an uneven run would drop.
+func (o *Options) checkUneven(c sim.Config) error {
+	switch {
+	case !o.given("links") || c.Links != sim.UnevenLinks:
+	case o.Joins || o.Liars > 0 || o.Part == string(sim.OfMachine):
+		return cli.Usagef("--links uneven with joins, liars or a machine: expected other links")
+	case !c.Faults.Crashes || !c.Faults.Partitions || o.Broadcasts == 0 || o.Processes < 3:
+		return cli.Usagef("--links uneven with --faults %s, %d broadcasts and %d processes: "+
+			"expected crashes and partitions, some broadcasts, and at least 3 processes",
+			o.Faults, o.Broadcasts, o.Processes)
+	case o.given("aim") && c.Aim == sim.AimAll:
+		return cli.Usagef("--aim all with --links uneven, whose runs have their own faults: " +
+			"expected one of the two")
+	}
+	return nil
 }
 
 func (o *Options) checkNumbers() error {
