@@ -278,16 +278,13 @@ func (p *CASPaxos) store(done func()) {
 	})
 }
 
-// turnBits leaves room for 2²⁴ incarnations.
-const turnBits = 40
-
 // turn returns a number that this process has never used before, also in earlier incarnations: the
 // incarnation, followed by a counter. Turns are the last part of rounds, where other packages have the
 // incarnation alone. So a process can have many rounds with one Number, and no other process has a round
 // between them.
 func (p *CASPaxos) turn() process.Incarnation {
 	p.turns++
-	return p.parts.Incarnation<<turnBits | process.Incarnation(p.turns)
+	return p.parts.Incarnation<<process.TurnBits | process.Incarnation(p.turns)
 }
 
 // number identifies a request. An answer to a request of an earlier incarnation never fits one of today.

@@ -166,8 +166,8 @@ func (c *cell) remember(self process.ID, life process.Incarnation, now *Standing
 	c.knew = knewNumber
 	s, err := Decode(c.value)
 	w := c.written()
-	last := err == nil && w.Process == self && w.Incarnation>>turnBits == life && w.Number == k.number &&
-		s.Version == k.state.Version
+	last := err == nil && w.Process == self && w.Incarnation>>process.TurnBits == life &&
+		w.Number == k.number && s.Version == k.state.Version
 	if k.holds(now) && last && !w.Less(c.active.read) && now.term() < math.MaxUint32 {
 		c.knew = knewNumber + uint32(now.term())
 	}

@@ -13,7 +13,7 @@ import (
 func TestRemember(t *testing.T) {
 	const self, life = process.ID(1), process.Incarnation(2)
 	now := &Standing{Configuration: Configuration{Epoch: 3}, Age: 4}
-	wrote := register.Round{Number: 5, Process: self, Incarnation: life<<turnBits | 3}
+	wrote := register.Round{Number: 5, Process: self, Incarnation: life<<process.TurnBits | 3}
 	state := State{Version: 7, Exists: true, Value: []byte("x")}
 	at := func(change func(c *register.Copy)) register.Copy {
 		c := register.Copy{Written: wrote, Value: state.Encode()}
@@ -27,14 +27,14 @@ func TestRemember(t *testing.T) {
 	}{
 		"written last": {at(func(*register.Copy) {}), true, 5},
 		"prepared before": {at(func(c *register.Copy) {
-			c.Read = register.Round{Number: 5, Process: self, Incarnation: life<<turnBits | 2}
+			c.Read = register.Round{Number: 5, Process: self, Incarnation: life<<process.TurnBits | 2}
 		}), true, 5},
 		"promised since": {at(func(c *register.Copy) {
 			c.Read = register.Round{Number: 6, Process: 2}
 		}), false, 6},
 		"by another": {at(func(c *register.Copy) { c.Written.Process = 2 }), false, 5},
 		"by an earlier incarnation": {at(func(c *register.Copy) {
-			c.Written.Incarnation = 1<<turnBits | 9
+			c.Written.Incarnation = 1<<process.TurnBits | 9
 		}), false, 5},
 		"an earlier state": {at(func(c *register.Copy) { c.Value = State{Version: 6}.Encode() }), false, 5},
 		"a later number":   {at(func(c *register.Copy) { c.Written.Number = 8 }), false, 8},
@@ -58,7 +58,7 @@ func TestRemember(t *testing.T) {
 
 // The memory of a register at rest holds no longer than the promise of its copies.
 func TestRememberedTerm(t *testing.T) {
-	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<turnBits | 3}}
+	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<process.TurnBits | 3}}
 	state := State{Version: 7}
 	wrote.Value = state.Encode()
 	for _, later := range []Standing{
@@ -76,7 +76,7 @@ func TestRememberedTerm(t *testing.T) {
 
 // A copy that changes at rest takes with it what the proposer knew.
 func TestChangedAtRest(t *testing.T) {
-	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<turnBits | 3}}
+	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<process.TurnBits | 3}}
 	now := &Standing{Configuration: Configuration{Epoch: 3}, Age: 4}
 	state := State{Version: 7}
 	wrote.Value = state.Encode()

@@ -31,7 +31,7 @@ type story struct {
 	cuts       []*cut
 	marks      []mark
 	rules      []rule
-	hasTurns   bool // The texts have rounds of CASPaxos: see turnBits.
+	hasTurns   bool // The texts have rounds of CASPaxos: see turns.go.
 }
 
 // message is a message with its arrivals. One without any is still in flight at the end.

@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"paxon/internal/traced"
+	"paxon/process"
 )
 
 // A proposer of CASPaxos has many rounds of one number. Their last part holds its incarnation, and below that
-// a counter of turnBits bits, the turn. That part has 13 digits, which would push the state out of a label.
+// a counter, the turn: see process.TurnBits. That part has 13 digits, which would fill a label.
 // So a picture writes 2.p1.1t4 for the fourth turn of the first incarnation. The trace keeps the digits,
 // because saved schedules name their messages by that text.
-const turnBits = 40
 
 // turnSign explains such a round in the legend.
 func turnSign() sign {
@@ -45,8 +45,8 @@ func shortTurnsUnquoted(text string) string {
 		if !found {
 			return short.String() + text
 		}
-		incarnation := k.Incarnation >> turnBits
-		turn := k.Incarnation - incarnation<<turnBits
+		incarnation := k.Incarnation >> process.TurnBits
+		turn := k.Incarnation - incarnation<<process.TurnBits
 		if incarnation == 0 {
 			short.WriteString(strings.TrimSuffix(text, after))
 		} else {

@@ -17,6 +17,11 @@ func (p ID) String() string { return "p" + strconv.FormatUint(uint64(p), 10) }
 // is stable storage, the host makes it durable before it builds the parts.
 type Incarnation uint64
 
+// TurnBits is the width of a turn's counter. A part that needs many rounds of one number in one incarnation
+// puts a turn in place of the incarnation of a round: incarnation<<TurnBits | counter. That leaves room for
+// 2²⁴ incarnations. Stored rounds depend on it.
+const TurnBits = 40
+
 // Message is what a link carries. Each part has its own types of message, by which the composition
 // (package seasons) hands a received message to the right part.
 type Message any

@@ -216,9 +216,8 @@ func LateAnswers(on caspaxostest.Base) caspaxostest.Factory {
 
 // RoundsRestart uses the rounds of the first incarnation in each one.
 func RoundsRestart(on caspaxostest.Base) caspaxostest.Factory {
-	const turnBits = 40 // Of package caspaxos: the incarnation is above.
 	of := func(life, turn process.Incarnation) process.Incarnation {
-		return life<<turnBits | turn&(1<<turnBits-1)
+		return life<<process.TurnBits | turn&(1<<process.TurnBits-1)
 	}
 	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		if a, ok := m.(caspaxos.Answer); ok {
