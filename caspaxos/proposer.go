@@ -28,6 +28,23 @@ func (k *cache) holds(now *Standing) bool {
 	return k.valid && k.epoch == now.Configuration.Epoch && k.age == now.Age
 }
 
+// Cached is the state on which the next change of a key at this process would build without a prepare. It
+// returns false if that change would begin with a prepare. It changes nothing, and is for tools that show the
+// protocol: another process may have replaced the state. The caller must not modify its value.
+func (p *CASPaxos) Cached(key string) (State, bool) {
+	c := p.table.find(key)
+	if c == nil {
+		return State{}, false
+	}
+	twin := *c // Asking an idle cell for its cache wakes it.
+	twin.active = new(c.live())
+	k := twin.knows(&p.standing)
+	if !k.holds(&p.standing) {
+		return State{}, false
+	}
+	return k.state, true
+}
+
 // request is a change that waits.
 type request struct {
 	change     Change
@@ -246,7 +263,7 @@ func (o *operation) applyAll(s State, round register.Round) (next State, outcome
 
 // recovered is the outcomes of the first requests if an attempt with them is part of a state, else nil.
 func (o *operation) recovered(s State) []Outcome {
-	turn := s.marked(o.part.self)
+	turn := s.Mark(o.part.self)
 	for _, a := range o.attempts {
 		if a.turn == turn {
 			return slices.Clone(a.outcomes)

@@ -33,8 +33,9 @@ type mark struct {
 	turn process.Incarnation
 }
 
-// marked is the turn in the mark of p, 0 if there is none.
-func (s State) marked(p process.ID) process.Incarnation {
+// Mark is the turn of the last accept of p whose changes are in the state, 0 if there is none. A turn is the
+// Incarnation of that accept's round.
+func (s State) Mark(p process.ID) process.Incarnation {
 	for _, m := range s.marks {
 		if m.by == p {
 			return m.turn

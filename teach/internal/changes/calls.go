@@ -61,8 +61,9 @@ func (c *call) request() string { return strings.TrimSpace(c.Kind.String() + " "
 
 // markedIn finds the one among some attempts whose mark a state has.
 func markedIn(v register.Value, attempts []register.Round) (attempt register.Round, found bool) {
+	s, _ := caspaxos.Decode(v) // Only proposers write the register, so it holds a state.
 	for _, k := range attempts {
-		if markIn(v, k.Process) == k.Incarnation {
+		if s.Mark(k.Process) == k.Incarnation {
 			return k, true
 		}
 	}

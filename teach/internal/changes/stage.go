@@ -153,8 +153,9 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 	if a == nil {
 		return nil
 	}
-	tokens := r.calls.tokensOf(a.cached())
-	if tokens == nil {
+	cached, valid := a.core.Cached(key)
+	tokens := r.calls.tokensOf(cached)
+	if !valid || tokens == nil {
 		return nil
 	}
 	promise := fmt.Sprint("on promise ", r.rounds.short(a.prepared))
