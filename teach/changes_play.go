@@ -10,6 +10,7 @@ import (
 	"paxon/process"
 	"paxon/sim"
 	"paxon/teach/internal/changes"
+	"paxon/teach/scene"
 )
 
 // This file says what free play offers for CASPaxos.
@@ -171,13 +172,13 @@ func (r *Run) changeCopy(p process.ID) (text string, volatile bool) {
 	_, facts := changes.Cast(r.session.World(), p)
 	var parts []string
 	for _, f := range facts {
-		verb, _, _ := strings.Cut(f.Text, " ")
-		switch verb {
-		case "promised", "removed":
+		switch f.Kind {
+		case scene.Promised, scene.Removed:
 			parts = append(parts, f.Text)
-		case "accepted", "saving":
+		case scene.Accepted, scene.Saving:
 			parts = append(parts, strings.Join(r.fewValues(f.Values), " ")+" "+f.After)
-			volatile = verb == "saving"
+			volatile = f.Kind == scene.Saving
+		case scene.Granted: // It is the proposer's.
 		}
 	}
 	return r.plainly(cmp.Or(strings.Join(parts, ", "), "empty")), volatile

@@ -28,7 +28,21 @@ type Fact struct {
 	Values []string `json:"values,omitempty"`
 	After  string   `json:"after,omitempty"`
 	Final  bool     `json:"final,omitempty"` // The fact is a decision.
+	Kind   FactKind `json:"-"`
 }
+
+// FactKind says what a fact is about, so that no code needs to read its words. It is empty for a fact that
+// no code tells from others.
+type FactKind string
+
+// The kinds of facts.
+const (
+	Promised FactKind = "promised" // The promise of a copy.
+	Accepted FactKind = "accepted" // Its vote, which is durable.
+	Saving   FactKind = "saving"   // Its vote, which is not durable yet.
+	Removed  FactKind = "removed"  // It has removed its register.
+	Granted  FactKind = "granted"  // The promise that a proposer has got.
+)
 
 // Message is a message in flight.
 type Message struct {

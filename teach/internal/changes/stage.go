@@ -70,18 +70,18 @@ func (r *rig) copyFacts(p process.ID, s stored) (facts []scene.Fact) {
 	written := r.rounds.short(s.copy.Written)
 	promised := r.rounds.short(s.copy.Read.Max(s.copy.Written))
 	if promised != written {
-		facts = append(facts, scene.Fact{Text: fmt.Sprint("promised ", promised)})
+		facts = append(facts, scene.Fact{Kind: scene.Promised, Text: fmt.Sprint("promised ", promised)})
 	}
 	if written.IsZero() {
 		if r.removed[p] {
-			facts = append(facts, scene.Fact{Text: "removed the key"})
+			facts = append(facts, scene.Fact{Kind: scene.Removed, Text: "removed the key"})
 		}
 		return facts
 	}
 	tokens := r.calls.tokens(s.copy.Value)
-	vote := scene.Fact{Text: "accepted", Values: tokens, After: fmt.Sprint("in ", written)}
+	vote := scene.Fact{Kind: scene.Accepted, Text: "accepted", Values: tokens, After: fmt.Sprint("in ", written)}
 	if s.saving {
-		vote.Text = "saving"
+		vote.Kind, vote.Text = scene.Saving, "saving"
 	}
 	return slices.Concat(facts, []scene.Fact{vote}, r.markFacts(s.copy.Value))
 }
@@ -159,7 +159,7 @@ func (r *rig) cacheFacts(a *actor) []scene.Fact {
 		return nil
 	}
 	promise := fmt.Sprint("on promise ", r.rounds.short(a.prepared))
-	return []scene.Fact{{Values: tokens, After: "cached"}, {Text: promise}}
+	return []scene.Fact{{Values: tokens, After: "cached"}, {Kind: scene.Granted, Text: promise}}
 }
 
 // callFacts shows the last call of a process. The actor is nil if it is down.
