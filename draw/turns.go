@@ -10,9 +10,9 @@ import (
 )
 
 // A proposer of CASPaxos has many rounds of one number. Their last part holds its incarnation, and below that
-// a counter, the turn: see process.TurnBits. That part has 13 digits, which would fill a label.
-// So a picture writes 2.p1.1t4 for the fourth turn of the first incarnation. The trace keeps the digits,
-// because saved schedules name their messages by that text.
+// a counter of process.TurnBits bits, the turn. That part has 13 digits, which would push the state out of a
+// label. So a picture writes 2.p1.1t4 for the fourth turn of the first incarnation. The trace keeps the
+// digits, because saved schedules name their messages by that text.
 
 // turnSign explains such a round in the legend.
 func turnSign() sign {

@@ -75,7 +75,6 @@ func (r *Run) card(p process.ID) Card {
 	s, w, c := r.session, r.session.World(), r.chart()
 	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Liar: w.Lies(p), Unsynced: s.Unsynced(p)}
 	card.Role, card.Squares = r.subject.Variant.Roles.Name(p), r.squares(p, mostSquares)
-	card.Refuses = r.refusals(p)
 	stored, copies, links := r.stored(p), r.inside(p).copies(), r.inside(p).links()
 	if len(copies) == 0 {
 		copies = stored
@@ -100,9 +99,7 @@ func (r *Run) card(p process.ID) Card {
 	if r.subject.Rig != nil || len(s.Calls()) == 0 || !slices.Contains(r.acceptors(), p) {
 		card.Copy = "" // The level or the role has no use for copies.
 	}
-	if r.hasChanges() {
-		card.Copy, card.Volatile = r.changeCopy(p)
-	}
+	r.kind.completeCard(r, &card, p)
 	if c.dense() && card.Copy != "" { // The copy and the squares share a row.
 		card.Squares = card.Squares[max(0, len(card.Squares)-1):]
 	}

@@ -1,7 +1,6 @@
 package teach
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -10,7 +9,6 @@ import (
 	"paxon/process"
 	"paxon/sim"
 	"paxon/teach/internal/changes"
-	"paxon/teach/scene"
 )
 
 // This file says what free play offers for CASPaxos.
@@ -78,7 +76,7 @@ func changeMenu() []changeEntry {
 // In the zero Library the first one is the plain CASPaxos.
 func (l Library) changeCompositions() (all []Composition) {
 	for _, e := range changeMenu() {
-		if !l.hasChanges(e.name) {
+		if l.kindOf(e.name) != (casPaxos{}) {
 			continue
 		}
 		c := Composition{Name: e.name, Group: "CASPaxos", Title: e.title, Text: e.text, Level: changeLevel}
@@ -93,12 +91,9 @@ func (l Library) changeCompositions() (all []Composition) {
 // changeLevel is the only level of CASPaxos.
 const changeLevel = sim.LevelRegister
 
-// Setting returns the level and the usual number of processes of a composition that has only one level, as
-// CASPaxos has. Both are zero for any other composition.
-func (l Library) Setting(variant string) (level sim.Level, processes int) {
-	if !l.hasChanges(variant) {
-		return "", 0
-	}
+func (casPaxos) subject(_ Library, name string) (sim.Subject, error) { return changes.Subject(name) }
+
+func (casPaxos) setting(variant string) (level sim.Level, processes int) {
 	head, _, _ := strings.Cut(variant, "/")
 	_, number, _ := strings.Cut(head, "=")
 	founders, err := strconv.Atoi(number)
@@ -109,11 +104,8 @@ func (l Library) Setting(variant string) (level sim.Level, processes int) {
 	return changeLevel, min(founders, MostProcesses-newcomers) + newcomers
 }
 
-// checkChanges refuses the settings that mean nothing in a run of CASPaxos.
-func (l Library) checkChanges(s sim.Schedule) error {
+func (casPaxos) check(s sim.Schedule) error {
 	switch {
-	case !l.hasChanges(s.Variant):
-		return nil
 	case s.Level != changeLevel:
 		return fmt.Errorf("%s at the level %.20q: expected the level %s, because CASPaxos has no log and "+
 			"no leader", s.Variant, s.Level, changeLevel)
@@ -127,33 +119,24 @@ func (l Library) checkChanges(s sim.Schedule) error {
 	return nil
 }
 
-// hunted says whether the page offers a search from the run.
-func (r *Run) hunted() bool {
-	return !r.hasChanges() || slices.ContainsFunc(changeMenu(), func(e changeEntry) bool {
-		return e.hunted && e.name == r.setting.Variant
-	})
+func (casPaxos) hunted(variant string) bool {
+	return slices.ContainsFunc(changeMenu(), func(e changeEntry) bool { return e.hunted && e.name == variant })
 }
 
-// calls lists the operations that the page offers. A cluster can grow only while it lacks a process.
-func (r *Run) calls() []sim.Call {
-	if !r.hasChanges() {
-		return r.session.Calls()
-	}
+// calls has grow only while the cluster lacks a process.
+func (casPaxos) calls(r *Run) []sim.Call {
 	return slices.DeleteFunc(slices.Clone(r.session.Calls()), func(c sim.Call) bool {
 		possible := func(p process.ID) bool { return r.refusal(p, c) == nil }
 		return c.Name == "grow" && !slices.ContainsFunc(r.session.World().All(), possible)
 	})
 }
 
-// refusals says, by the names of some operations, why a process of CASPaxos cannot begin them at present.
-func (r *Run) refusals(p process.ID) map[string]string {
-	if !r.hasChanges() {
-		return nil
-	}
+// refusals says, by the names of some operations, why a process cannot begin them at present.
+func (k casPaxos) refusals(r *Run, p process.ID) map[string]string {
 	reasons := map[string]string{}
-	for _, c := range r.calls() {
+	for _, c := range k.calls(r) {
 		if err := r.refusal(p, c); err != nil {
-			reasons[c.Name] = r.style.words.Say(err.Error())
+			reasons[c.Name] = r.inWords(err).Error()
 		}
 	}
 	return reasons
@@ -167,19 +150,43 @@ func (r *Run) refusal(p process.ID, c sim.Call) error {
 	return r.session.Possible(i)
 }
 
-// changeCopy is the copy of a process of CASPaxos, for its card. Volatile says that it is not durable yet.
-func (r *Run) changeCopy(p process.ID) (text string, volatile bool) {
-	_, facts := changes.Cast(r.session.World(), p)
-	var parts []string
-	for _, f := range facts {
-		switch f.Kind {
-		case scene.Promised, scene.Removed:
-			parts = append(parts, f.Text)
-		case scene.Accepted, scene.Saving:
-			parts = append(parts, strings.Join(r.fewValues(f.Values), " ")+" "+f.After)
-			volatile = f.Kind == scene.Saving
-		case scene.Granted: // It is the proposer's.
-		}
-	}
-	return r.plainly(cmp.Or(strings.Join(parts, ", "), "empty")), volatile
+func (casPaxos) test(_ sim.Schedule, comment, file string) string {
+	return fmt.Sprintf(libraryTest, comment, file)
 }
+
+// libraryTest plays a composition that a Library knows, and that package replay does not.
+const libraryTest = `package violation_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"paxon/sim"
+	"paxon/teach"
+)
+
+// %s
+func TestSchedule(t *testing.T) {
+	text, err := os.ReadFile(%q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	schedule, err := sim.ReadSchedule(strings.NewReader(string(text)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	subject, err := teach.Library{}.Subject(schedule.Variant)
+	if err != nil {
+		t.Fatal(err)
+	}
+	fallen := ""
+	if violation := subject.Open(schedule, nil).Finish().Violation; violation != nil {
+		t.Log(violation)
+		fallen = violation.Property
+	}
+	if fallen != schedule.Property {
+		t.Errorf("the property that falls is %%q: expected %%q", fallen, schedule.Property)
+	}
+}
+`

@@ -125,10 +125,7 @@ func (c *chart) learnLiterals(values []string) {
 // say shortens the rounds of a text, and puts it into the words of the run. Labels show values without their
 // quotes. So a word of the paper stays wherever it occurs, if the run has it as a value.
 func (c *chart) say(text string) string {
-	text = c.rounds.Short(text)
-	if c.run.hasChanges() {
-		text = spelledTurns(text)
-	}
+	text = c.run.kind.rounds(c.rounds.Short(text))
 	if c.literal == nil {
 		return c.run.style.words.Say(text)
 	}

@@ -16,7 +16,6 @@ import (
 	"paxon/register"
 	"paxon/sim"
 	"paxon/sim/tell"
-	"paxon/teach/internal/changes"
 	"paxon/tob"
 )
 
@@ -54,7 +53,7 @@ func (r *Run) explain(key string) ([]Section, error) {
 			r.copies(p), r.operations(p), r.instances(p), r.detector(p), r.queues(p), r.records(p),
 			{
 				Title: "All fields", Head: []string{"field", "value", "in the paper"},
-				Rows: fieldsOf(r.parts(p)),
+				Rows: fieldsOf(r.kind.parts(r, p)),
 			},
 		}
 	case notArrow == nil && arrow >= 0 && arrow < len(arrows):
@@ -85,8 +84,8 @@ func (r *Run) origin(title, name, text string, cause int) Section {
 	s := Section{Title: title, Head: []string{"stage", "event", "time", "detail"}}
 	if !traced.Parse(text).Noted { // Such a message may share its name with a built-in one.
 		s.Text = cmp.Or(caption.Meaning(name, r.byzantine()), meanings()[name])
-	} else if r.hasChanges() {
-		s.Text = changes.Meaning(name)
+	} else {
+		s.Text = r.kind.meaning(name)
 	}
 	s.add("cause", cause, r.turns[cause].at, r.sentence(cause))
 	return s
@@ -239,20 +238,11 @@ func (r *Run) queues(p process.ID) Section {
 		}
 		for _, entry := range peer.field("queue").elements() {
 			if body := as[any](entry.field("body")); body != nil {
-				s.add(q, r.queued(body), due)
+				s.add(q, r.kind.queued(body), due)
 			}
 		}
 	}
 	return s
-}
-
-// queued names a message in a queue. One of CASPaxos gets its short rounds and values only when it is sent.
-func (r *Run) queued(body any) string {
-	text := fmt.Sprint(body)
-	if r.hasChanges() {
-		text, _, _ = strings.Cut(text, "(")
-	}
-	return tell.Pretty(text)
 }
 
 func (r *Run) records(p process.ID) Section {

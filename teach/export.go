@@ -10,7 +10,6 @@ import (
 
 	"paxon/draw"
 	"paxon/internal/slide"
-	"paxon/internal/testfile"
 	"paxon/sim"
 	"paxon/teach/scene"
 )
@@ -129,63 +128,11 @@ func (r *Run) withSchedule(kind string) ([]File, error) {
 	case "story":
 		files = append(files, File{"story.md", r.draft()})
 	case "test":
-		files = append(files, File{"schedule_test.go", r.testOf(s, name)})
+		comment := "TestSchedule shows that " + cmp.Or(s.Property, "no property") + " falls in this run."
+		files = append(files, File{"schedule_test.go", r.kind.test(s, comment, name)})
 	}
 	return files, nil
 }
-
-// testOf is the source of a test that plays the schedule of the run from a file.
-func (r *Run) testOf(s sim.Schedule, file string) string {
-	comment := "TestSchedule shows that " + cmp.Or(s.Property, "no property") + " falls in this run."
-	if r.hasChanges() {
-		return fmt.Sprintf(libraryTest, comment, file)
-	}
-	t := testfile.Test{Comment: comment, Package: "paxon/sim/replay", Check: "Holds", Schedule: file}
-	if s.Property != "" {
-		t.Check = "Falls"
-	}
-	if _, unknown := (Library{}).Subject(s.Variant); unknown != nil {
-		t.Program = "your program"
-	}
-	return t.Source()
-}
-
-// libraryTest plays a composition that a Library knows, and that package replay does not.
-const libraryTest = `package violation_test
-
-import (
-	"os"
-	"strings"
-	"testing"
-
-	"paxon/sim"
-	"paxon/teach"
-)
-
-// %s
-func TestSchedule(t *testing.T) {
-	text, err := os.ReadFile(%q)
-	if err != nil {
-		t.Fatal(err)
-	}
-	schedule, err := sim.ReadSchedule(strings.NewReader(string(text)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	subject, err := teach.Library{}.Subject(schedule.Variant)
-	if err != nil {
-		t.Fatal(err)
-	}
-	fallen := ""
-	if violation := subject.Open(schedule, nil).Finish().Violation; violation != nil {
-		t.Log(violation)
-		fallen = violation.Property
-	}
-	if fallen != schedule.Property {
-		t.Errorf("the property that falls is %%q: expected %%q", fallen, schedule.Property)
-	}
-}
-`
 
 // draft is a story with a step for each column, for its author to edit.
 func (r *Run) draft() string {

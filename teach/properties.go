@@ -84,10 +84,7 @@ func (r *Run) Properties() []Property {
 			others = append(others, r.worded(p))
 		}
 	}
-	if r.hasChanges() {
-		others = linearizabilityFirst(others)
-	}
-	return append(fallen, others...)
+	return append(fallen, r.kind.ordered(others)...)
 }
 
 // gravest is the most important property that has fallen at the present event, nil if none has.
@@ -101,10 +98,7 @@ func (r *Run) gravest() *sim.Property {
 }
 
 func (r *Run) worded(p sim.Property) Property {
-	c := r.chart()
-	say := func(text string) string { // A batch needs no brackets.
-		return c.say(strings.ReplaceAll(strings.ReplaceAll(text, `["`, `"`), `"]`, `"`))
-	}
+	say := r.unbracketed
 	short, promise := Promise(p.Property)
 	shown := Property{
 		Name: p.Property, Short: say(short), Promise: say(cmp.Or(r.promises[p.Property], promise)),
@@ -117,23 +111,23 @@ func (r *Run) worded(p sim.Property) Property {
 	if p.Standing != sim.Fallen {
 		return shown
 	}
-	moment := func(role string, event int) {
-		end := max(event, c.columns[c.of[event]].last)
-		shown.Moments = append(shown.Moments, Moment{end, role, r.sentence(end)})
-	}
-	if r.hasChanges() { // The detail tells who answered what. Package tell knows only single decisions.
-		moment("The violation", p.Event)
-		return shown
-	}
-	if len(p.Witnesses) > 1 {
-		moment("The promise", p.Witnesses[0].Event)
-	}
-	reason := r.reason(p)
-	if shown.Reason = say(reason.Text); reason.Cause >= 0 {
-		moment(causeRole, r.eventOf(reason.Cause))
-	}
-	moment("The violation", p.Event)
+	r.kind.explain(r, p, &shown)
+	shown.Moments = append(shown.Moments, r.moment("The violation", p.Event))
 	return shown
+}
+
+// unbracketed is chart.say, without the brackets of batches.
+func (r *Run) unbracketed(text string) string {
+	text = strings.ReplaceAll(text, `["`, `"`)
+	text = strings.ReplaceAll(text, `"]`, `"`)
+	return r.chart().say(text)
+}
+
+// moment tells the column of an event.
+func (r *Run) moment(role string, event int) Moment {
+	c := r.chart()
+	end := max(event, c.columns[c.of[event]].last)
+	return Moment{end, role, r.sentence(end)}
 }
 
 func (r *Run) reason(p sim.Property) tell.Reason {

@@ -17,7 +17,7 @@ import (
 // the schedule: no state of a part is ever copied.
 type Run struct {
 	subject sim.Subject
-	changes bool // As Library.hasChanges.
+	kind    kind
 	session *sim.Session
 	setting sim.Schedule // As it was opened, for the fields that no intervention changes.
 	name    string       // Of its branch.
@@ -52,9 +52,9 @@ type style struct {
 	unfolded bool // Heartbeats and the like have columns.
 }
 
-func newRun(u sim.Subject, s sim.Schedule, promises map[string]string, changes bool) *Run {
+func newRun(u sim.Subject, k kind, s sim.Schedule, promises map[string]string) *Run {
 	r := &Run{
-		subject: u, changes: changes, promises: promises, name: "your run", reasons: map[string]tell.Reason{},
+		subject: u, kind: k, promises: promises, name: "your run", reasons: map[string]tell.Reason{},
 	}
 	r.open(s)
 	r.turns, r.fall = []turn{{end: len(r.trace)}}, r.gravest()
@@ -184,7 +184,7 @@ func (r *Run) cut() {
 // fork makes a second run with the same beginning. It has the planned interventions only if keep is set.
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
-		subject: r.subject, changes: r.changes, promises: r.promises, style: r.style, fall: r.gravest(),
+		subject: r.subject, kind: r.kind, promises: r.promises, style: r.style, fall: r.gravest(),
 		reasons: map[string]tell.Reason{}, pause: r.pause,
 		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}

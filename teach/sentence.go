@@ -1,7 +1,6 @@
 package teach
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -16,24 +15,36 @@ func (r *Run) sentence(event int) string {
 		return "Nothing has happened yet."
 	}
 	c, first := r.chart(), r.toldFrom(event)
-	clauses := r.Clauses(first)
-	if t := &r.turns[first]; t.hand != nil && (len(t.hand.Links) > 0 || t.hand.Kept > 0) {
-		clauses = []string{t.hand.What()}
-	} else if len(clauses) == 0 {
-		clauses = []string{"nothing changes"}
-	}
-	clauses = clauses[:1]
+	var lines []sim.TraceEvent
 	for n := first; n <= event; n++ {
 		for _, e := range r.Of(n) {
-			if clause := c.consequence(n, e); clause != "" && !slices.Contains(clauses, clause) {
-				clauses = append(clauses, clause)
+			if c.matters(n, e) {
+				lines = append(lines, e)
 			}
 		}
 	}
-	if r.hasChanges() {
-		clauses = changeClauses(clauses)
+	lines, withCause := r.kind.told(r.turns[first].coming, lines)
+	var clauses []string
+	if withCause {
+		clauses = append(clauses, r.cause(first))
+	}
+	for _, e := range lines {
+		if clause := r.kind.clause(e); clause != "" && !slices.Contains(clauses, clause) {
+			clauses = append(clauses, clause)
+		}
 	}
 	return r.plainly(joined(clauses))
+}
+
+// cause is the clause with which the sentence of an event begins.
+func (r *Run) cause(event int) string {
+	if hand := r.turns[event].hand; hand != nil && (len(hand.Links) > 0 || hand.Kept > 0) {
+		return hand.What()
+	}
+	if clauses := r.Clauses(event); len(clauses) > 0 {
+		return clauses[0]
+	}
+	return "nothing changes"
 }
 
 // toldFrom is the first event that the sentence of an event tells.
@@ -44,31 +55,21 @@ func (r *Run) toldFrom(event int) int {
 	return event
 }
 
-// consequence tells a line of the trace if a listener needs it.
-func (c *chart) consequence(event int, e sim.TraceEvent) string {
+// matters says whether a listener needs a line of the trace.
+func (c *chart) matters(event int, e sim.TraceEvent) bool {
 	switch e.Event {
 	case "send":
-		if !c.folded(e.Text, e.From, e.To) {
-			return fmt.Sprintf("%v sends %s", e.From, labelled(e.Text, tell.Instance(e.Text)))
-		}
+		return !c.folded(e.Text, e.From, e.To)
 	case "put":
-		if c.loud[event] {
-			return tell.Sentence(e)
-		}
+		return c.loud[event]
 	case "return":
-		if traced.Parse(e.Text).Outcome != "commit" || c.run.setting.Level == sim.LevelRegister {
-			return tell.Sentence(e)
-		}
+		return traced.Parse(e.Text).Outcome != "commit" || c.run.setting.Level == sim.LevelRegister
 	case "leader":
-		if c.run.turns[event].happened() {
-			return tell.Sentence(e)
-		}
+		return c.run.turns[event].happened()
 	case "liar", "deliver", "crash", "start", "fact":
-		if !tell.Redundant(e) {
-			return tell.Sentence(e)
-		}
+		return !tell.Redundant(e)
 	}
-	return ""
+	return false
 }
 
 // joined makes one sentence of clauses. A subject is not repeated.

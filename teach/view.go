@@ -59,13 +59,14 @@ type View struct {
 func (d *Desk) view() *View {
 	r, s := d.run, d.run.session
 	schedule := r.setting
+	onlyLevel, _ := r.kind.setting(schedule.Variant)
 	v := &View{
 		Variant: schedule.Variant, Level: cmp.Or(schedule.Level, sim.LevelAll), Processes: schedule.Processes,
 		Unfolded: d.style.unfolded, Event: r.At(), Seen: r.seen(), Time: r.turns[r.At()].at.String(),
 		Sentence: r.sentence(r.At()), Healed: s.Healed(), Cards: r.cards(), Properties: r.Properties(),
 		Branch: slices.Index(d.branches, r), Judged: d.judged != nil,
-		Calls: r.calls(), Value: s.NextValue(), Round: s.NextRound(),
-		OneLevel: r.hasChanges(), Hunted: r.hunted(),
+		Calls: r.kind.calls(r), Value: s.NextValue(), Round: s.NextRound(),
+		OneLevel: onlyLevel != "", Hunted: r.hunted(),
 		Elects: s.Elects() && !r.byzantine(), Lies: s.Elects() && r.byzantine(),
 	}
 	for _, b := range d.branches {
@@ -124,3 +125,6 @@ func (d *Desk) setStage(v *View, marked []int) {
 	}
 	v.Record, v.Values, v.Left = r.recorded(from, to, marked), r.values(), max(0, to-r.At())
 }
+
+// hunted says whether the page offers a search from the run.
+func (r *Run) hunted() bool { return r.kind.hunted(r.setting.Variant) }
