@@ -47,6 +47,7 @@ func TestHistoryFails(t *testing.T) {
 		{"", "check -", 1, "", "- has no operation, so nothing was checked"},
 		{"{", "check -", 1, "", "-: line 1: "},
 		{"{", "from-trace -", 1, "", "-: line 1: "},
+		{`{"event":"start","process":1}`, "from-trace -", 1, "", "- has no broadcast and no delivery"},
 		{"", "check", 2, "", "0 files: expected one"},
 		{"", "check missing", 1, "", "missing: no such file"},
 		{"", "frobnicate", 2, "", "expected one of check, from-trace"},

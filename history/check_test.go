@@ -73,8 +73,14 @@ func TestCheck(t *testing.T) {
 		of   []Operation
 	}{
 		"nothing": {OK, nil},
-		"one":     {OK, []Operation{sent(0, 1, "a", 1, 0, 9), saw(2, 10, 11, "a")}},
-		"behind":  {OK, []Operation{sent(0, 1, "a", 1, 0, 9), saw(2, 10, 11)}},
+		"an empty read beyond the end, before an earlier place is filled": {
+			OK, []Operation{beyond, sent(1, 2, "a", 1, 40, 41)},
+		},
+		"an empty read that hides an acknowledged message": {
+			Violation, []Operation{sent(1, 1, "a", 1, 0, 1), saw(1, 30, 31)},
+		},
+		"one":    {OK, []Operation{sent(0, 1, "a", 1, 0, 9), saw(2, 10, 11, "a")}},
+		"behind": {OK, []Operation{sent(0, 1, "a", 1, 0, 9), saw(2, 10, 11)}},
 		"instances without": {OK, []Operation{
 			sent(0, 1, "a", 4, 0, 9), saw(2, 10, 11, "", "", "", "a"),
 		}},

@@ -38,7 +38,12 @@ func TestPiecesKeepVerdicts(t *testing.T) {
 
 // disturb changes an operation at random. The history may remain correct.
 func disturb(r *rand.Rand, o *Operation) {
-	switch r.IntN(6) {
+	switch r.IntN(7) {
+	case 6:
+		if o.Kind == Read { // It may now begin beyond the end of the log.
+			o.From.Instance += register.Instance(r.IntN(8))
+			o.Entries, o.To = nil, tob.Position{}
+		}
 	case 0:
 		o.Process = 3 - o.Process
 	case 1:

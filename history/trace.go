@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -17,11 +18,15 @@ import (
 // FromTrace makes a history from the trace of a simulated run (sim.Trace). A broadcast with its outcome
 // becomes a broadcast, and a delivery in an instance becomes a read of that instance. The clock counts the
 // lines of the trace, which keeps the order of events with the same virtual time. Long values stay cut as the
-// trace cuts them, and must differ in what is left. The error is an *OperationError, or the reader's.
+// trace cuts them, and must differ in what is left.
+//
+// The error is an *OperationError, or the reader's. FromTrace refuses a run with liars or with a replicated
+// machine, because its trace lacks the broadcasts of some delivered messages.
 func FromTrace(r io.Reader) ([]Operation, error) {
 	t := &tracer{
 		starts: map[process.ID]int{}, next: map[process.ID]register.Instance{},
 		waiting: map[call][]int{}, busy: map[int]bool{},
+		delivered: map[Entry]bool{}, skipped: map[process.ID]bool{},
 	}
 	err := eachLine(r, func(text []byte) error {
 		var e sim.TraceEvent
@@ -45,6 +50,9 @@ type tracer struct {
 	next    map[process.ID]register.Instance // That a start of a process reads next, 0 before its first read.
 	waiting map[call][]int                   // Indices of broadcasts without an outcome, oldest first.
 	busy    map[int]bool                     // Clients with a broadcast without an outcome.
+
+	delivered map[Entry]bool      // By any process.
+	skipped   map[process.ID]bool // Processes that have begun at a later instance, as newcomers do.
 }
 
 // call is how an outcome names its broadcast.
@@ -63,6 +71,13 @@ const maxProcesses = 1 << 10
 func (t *tracer) event(e sim.TraceEvent) error {
 	switch e.Event {
 	case "start", "broadcast", "outcome", "deliver":
+	case "fact":
+		return t.fact(e)
+	case "liar":
+		return &OperationError{
+			Came:     fmt.Sprintf("%v is a liar, and no trace has the messages that it makes up", e.Process),
+			Expected: "a run without liars",
+		}
 	default:
 		return nil
 	}
@@ -89,6 +104,22 @@ func (t *tracer) event(e sim.TraceEvent) error {
 		return t.outcome(e)
 	}
 	return t.deliver(e)
+}
+
+// fact takes the facts that change the meaning of later deliveries.
+func (t *tracer) fact(e sim.TraceEvent) error {
+	if e.Text == (sim.Carries{}).String() {
+		return &OperationError{
+			Came:     "the run has a replicated machine, and no trace has the broadcasts of its commands",
+			Expected: "a run of the broadcast alone, as with --part tob",
+		}
+	}
+	to := traced.Number(e.Text, "L")
+	if e.Text == (sim.Skips{To: to}).String() {
+		t.skipped[e.Process] = true
+		t.next[e.Process] = to
+	}
+	return nil
 }
 
 func (t *tracer) broadcast(e sim.TraceEvent) error {
@@ -132,6 +163,9 @@ func (t *tracer) outcome(e sim.TraceEvent) error {
 		if o.At, err = tob.ParsePosition(place); err != nil {
 			return &OperationError{Came: "an outcome", Expected: err.Error()}
 		}
+		if t.answersAhead(o) {
+			o.At = tob.Position{}
+		}
 	case tob.Forgotten.String():
 	default:
 		return nil // The broadcast stays unknown, and its client calls nothing more.
@@ -139,6 +173,14 @@ func (t *tracer) outcome(e sim.TraceEvent) error {
 	o.Unknown, o.Return = false, t.now
 	delete(t.busy, o.Client)
 	return nil
+}
+
+// answersAhead reports whether a newcomer has rightly answered a retry from the table of clients that it was
+// given, before it has delivered the message itself. With its place, the answer would say that the process
+// has come so far. A wrong place stays in the history, where the check finds it.
+func (t *tracer) answersAhead(o *Operation) bool {
+	ahead := t.skipped[o.Process] && o.At.Instance >= t.next[o.Process]
+	return ahead && t.delivered[Entry{o.At, o.Value}]
 }
 
 func (t *tracer) deliver(e sim.TraceEvent) error {
@@ -159,9 +201,9 @@ func (t *tracer) deliver(e sim.TraceEvent) error {
 		From: tob.Position{Instance: from}, To: tob.Position{Instance: e.Instance + 1},
 	}
 	for i, value := range values {
-		o.Entries = append(o.Entries, Entry{
-			tob.Position{Instance: e.Instance, Offset: uint32(i)}, value,
-		})
+		entry := Entry{tob.Position{Instance: e.Instance, Offset: uint32(i)}, value}
+		o.Entries = append(o.Entries, entry)
+		t.delivered[entry] = true
 	}
 	t.history = append(t.history, o)
 	return nil
@@ -169,7 +211,7 @@ func (t *tracer) deliver(e sim.TraceEvent) error {
 
 // batchValues reads what tob.Describe writes.
 func batchValues(text string) ([]string, error) {
-	if text == "no-op" {
+	if text == "no-op" || strings.HasPrefix(text, "epoch ") { // A configuration has no messages.
 		return nil, nil
 	}
 	inner, opened := strings.CutPrefix(text, "[")

@@ -12,13 +12,13 @@ import (
 	"paxon/sim"
 )
 
-// trace is that of a simulated run with faults.
+// trace is that of a simulated run as paxon sim makes it.
 func trace(t testing.TB, variant string, seed uint64) []byte {
 	t.Helper()
 	v, err := catalog.ByName(variant)
 	require.NoError(t, err)
 	var out bytes.Buffer
-	result := sim.Run(sim.DefaultConfig(v, 3), seed, sim.NewTrace(&out))
+	result := sim.Run(sim.UsualConfig(v, 3), seed, sim.NewTrace(&out))
 	require.Nil(t, result.Violation)
 	return out.Bytes()
 }
@@ -89,6 +89,53 @@ func TestBrokenTrace(t *testing.T) {
 	}
 }
 
+// verdictOn checks the history of a trace.
+func verdictOn(t *testing.T, trace []byte) Result {
+	t.Helper()
+	history, err := FromTrace(bytes.NewReader(trace))
+	require.NoError(t, err)
+	r, err := Check(history, time.Minute)
+	require.NoError(t, err)
+	return r
+}
+
+func TestARunThatChangesItsMembersIsOK(t *testing.T) {
+	configurations := 0
+	for _, seed := range []uint64{2, 5, 8} {
+		run := trace(t, catalog.Default, seed)
+		configurations += bytes.Count(run, []byte(`"text":"epoch `))
+		r := verdictOn(t, run)
+		require.Equal(t, OK, r.Verdict, "seed %d: %s", seed, r.Reason)
+	}
+	require.Positive(t, configurations)
+}
+
+// p2 gets a table of clients that has the message b, and answers a retry before it delivers a and b.
+func TestANewcomerAnswersFromItsTableOfClients(t *testing.T) {
+	const (
+		skips = `{"event":"fact","process":2,"text":"skips to L2"}` + "\n"
+		run   = `{"event":"start","process":1}
+{"event":"broadcast","process":1,"text":"\"a\""}
+{"event":"broadcast","process":1,"text":"\"b\""}
+{"event":"deliver","process":1,"instance":1,"text":"epoch 1: members=[p1 p2]"}
+{"event":"deliver","process":1,"instance":2,"text":"[\"a\"]"}
+{"event":"deliver","process":1,"instance":3,"text":"[\"b\"]"}
+{"event":"start","process":2}
+` + skips + `{"event":"broadcast","process":2,"text":"\"b\""}
+{"event":"outcome","process":2,"text":"\"b\" delivered at 3/0"}
+{"event":"deliver","process":2,"instance":2,"text":"[\"a\"]"}
+{"event":"deliver","process":2,"instance":3,"text":"[\"b\"]"}
+`
+	)
+	require.Equal(t, OK, verdictOn(t, []byte(run)).Verdict)
+	for name, spoiled := range map[string]string{
+		"no newcomer":   strings.Replace(run, skips, "", 1),
+		"a wrong place": strings.Replace(run, "at 3/0", "at 2/0", 1),
+	} {
+		require.Equal(t, Violation, verdictOn(t, []byte(spoiled)).Verdict, name)
+	}
+}
+
 func TestBadTrace(t *testing.T) {
 	const start = `{"event":"start","process":1}` + "\n"
 	for _, c := range []struct{ text, want string }{
@@ -100,6 +147,8 @@ func TestBadTrace(t *testing.T) {
 		{start + `{"event":"deliver","process":1,"instance":1,"text":"[a]"}`, "a batch such as"},
 		{start + `{"event":"deliver","process":1,"instance":1,"text":"[\"a\"…(]"}`, "a batch such as"},
 		{start + `{"event":"broadcast","process":1,"text":"a"}`, "a quoted value"},
+		{start + `{"event":"liar","process":1}`, "p1 is a liar"},
+		{start + `{"event":"fact","process":1,"text":"` + sim.Carries{}.String() + `"}`, "replicated machine"},
 		{start + `{"event":"outcome","process":1,"text":"a"}`, "one such as"},
 		{start + `{"event":"outcome","process":1,"text":"\"a\" delivered at 1/0"}`, "its broadcast before"},
 		{
