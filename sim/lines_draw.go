@@ -93,7 +93,8 @@ func (r *runner) drawLinks(seed uint64) {
 	}
 	r.thin = rng(seed, 17)
 	r.faults.duplicates, r.faults.old = 0, 0
-	if c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
+	elects := c.Duration >= electsWithin // In a shorter run, the load would come before the first leader.
+	if elects && c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
 		r.steady, r.mayLeave = true, c.Faults.Partitions || c.Faults.Crashes
 		c.Faults, c.Upsets, c.Edits, c.Together, c.Duration = Faults{}, &Upsets{}, 0, 0, 2*c.Duration
 		r.faults = c.Faults.draw(r.thin)
@@ -101,7 +102,7 @@ func (r *runner) drawLinks(seed uint64) {
 	}
 }
 
-// drawLines draws the lines of a thin run. The slowest one carries about twice the load.
+// drawLines draws the lines of a thin run. The slowest one carries about twice the usual load.
 func (r *runner) drawLines() {
 	if r.uneven != nil {
 		r.uneven.drawLines()
@@ -110,10 +111,12 @@ func (r *runner) drawLines() {
 		return
 	}
 	n := r.config.Processes + r.edits.spareCount()
-	rate := (150_000 + r.thin.IntN(150_000)) * r.plan.relaxed.copies(n)
+	rate := slowestRate + r.thin.IntN(slowestRate)
+	rate *= r.widening() * r.plan.relaxed.copies(n)
 	if r.config.Broadcasts == 0 { // The messages of a layer are short.
 		rate /= 8
 	}
+	rate = min(rate, mostRate/(8*n)) // A schedule must be able to hold the widest line.
 	wide, queue := rate*max(1, n-1)<<(2*r.thin.IntN(2)), mostLimit
 	if !r.steady {
 		queue = 4096 << r.thin.IntN(6)
@@ -125,6 +128,20 @@ func (r *runner) drawLines() {
 		r.lines[r.thin.IntN(n)].Up = rate*max(1, n-1) + idleRate(n)
 	}
 	r.lines[narrow].Down = rate + idleRate(n)
+}
+
+// slowestRate is the least that a thin line carries of the messages, in bytes a second.
+const slowestRate = 150_000
+
+// widening is how many times as wide the lines must be for a large load. A process that has fallen behind
+// must catch up within Config.Bound. The usual Bound allows for messages that take under 2 s on a line.
+func (r *runner) widening() int {
+	const size = 3100 // Of an average message: see padding.
+	c := r.config
+	messages := c.Broadcasts + c.Broadcasts*r.most/3 // Two calls in three have up to r.most more.
+	allowed := 1750*time.Millisecond + c.Duration/4
+	carried := slowestRate / 1000 * int(allowed/time.Millisecond)
+	return 1 + messages*size/carried
 }
 
 // idleRate is the bytes a second that heartbeats may take of a line, among so many processes.
@@ -159,7 +176,7 @@ func padding(thin *rand.Rand) int {
 func (r *runner) scheduleSteady() {
 	all, span, l := r.world.all, r.config.Duration, r.monitor.load
 	for range r.config.Broadcasts {
-		r.world.At(min(electsWithin, span/2)+r.within(span-min(electsWithin, span/2)), func() {
+		r.world.At(electsWithin+r.within(span-electsWithin), func() {
 			others := allBut(all, l.last)
 			p := others[r.thin.IntN(len(others))]
 			i := Intervention{Act: ActBroadcast, Process: p, Payload: r.payload()}
