@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"paxon/machine/state"
+	"paxon/process"
 )
 
 // Ledger is the state of the machine: its commands, each with a blank behind it. Commands are unique words.
@@ -27,6 +28,19 @@ func result(n int) string { return fmt.Sprint(n) + strings.Repeat(".", n%4) }
 type machine struct {
 	replica *Replica
 	ledger  Ledger
+	// memory holds the ledger with room to grow. So successive ledgers share their bytes, and the judge can
+	// keep that of each instance.
+	memory process.Derived[*strings.Builder]
+}
+
+// record appends a command to the ledger.
+func (m *machine) record(command string) {
+	if m.memory.Value == nil || m.memory.Value.String() != string(m.ledger) { // It was restored or opened.
+		m.memory.Value = &strings.Builder{}
+		m.memory.Value.WriteString(string(m.ledger))
+	}
+	m.memory.Value.WriteString(command + " ")
+	m.ledger = Ledger(m.memory.Value.String())
 }
 
 func (m *machine) Apply(c state.Command) []byte {
@@ -34,10 +48,11 @@ func (m *machine) Apply(c state.Command) []byte {
 	if r.config.Deviates != nil && !m.ledger.Stained() && r.config.Deviates(r.Self(), m.ledger.Len()+1) {
 		flaw = stain
 	}
-	m.ledger += Ledger(command + flaw + " ")
-	r.note(Executes{command, c.At, m.ledger.Len(), flaw != ""})
+	m.record(command + flaw)
+	number := m.ledger.Len()
+	r.note(Executes{command, c.At, number, flaw != ""})
 	r.gets(c)
-	return []byte(result(m.ledger.Len()) + flaw)
+	return []byte(result(number) + flaw)
 }
 
 func (m *machine) Snapshot() (state.Image, error) {
