@@ -89,12 +89,12 @@ trips in milliseconds, as a table or in lines such as
 				}
 				return advise(c, p, latency, asJSON)
 			}
+			if assumptions && !asJSON {
+				return printAssumptions(c.OutOrStdout(), p.Catalog)
+			}
 			variants := listVariants(p.Catalog)
-			switch {
-			case asJSON:
+			if asJSON {
 				return printIndented(c.OutOrStdout(), variants)
-			case assumptions:
-				return printAssumptions(c.OutOrStdout(), variants)
 			}
 			return printVariants(c.OutOrStdout(), variants)
 		},
@@ -132,10 +132,7 @@ type jsonVariant struct {
 func listVariants(c *catalog.Catalog) []jsonVariant {
 	var all []jsonVariant
 	for _, e := range c.All() {
-		v := jsonVariant{
-			Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes,
-			Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "", KnownAs: c.KnownAs(e.Name),
-		}
+		v := describeVariant(c, e)
 		if err := v.count(e.Variant); err != nil {
 			v.Processes, v.Uncounted = 0, err.Error()
 		}
@@ -144,13 +141,29 @@ func listVariants(c *catalog.Catalog) []jsonVariant {
 	return all
 }
 
-// count counts the costs with the least number of processes that the variant takes, from countedProcesses on.
-func (v *jsonVariant) count(of seasons.Variant) error {
-	v.Processes = countedProcesses
-	for of.Check(v.Processes) != nil {
-		if v.Processes++; v.Processes > simcmd.MaxProcesses {
-			return fmt.Errorf("it takes none of %d to %d processes", countedProcesses, simcmd.MaxProcesses)
+// describeVariant gives all of a composition but its costs, which need a simulation.
+func describeVariant(c *catalog.Catalog, e catalog.Entry) jsonVariant {
+	return jsonVariant{
+		Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes,
+		Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "", KnownAs: c.KnownAs(e.Name),
+		Processes: leastProcesses(e.Variant),
+	}
+}
+
+// leastProcesses is the least number that a variant takes from countedProcesses on, 0 if there is none.
+func leastProcesses(v seasons.Variant) int {
+	for n := countedProcesses; n <= simcmd.MaxProcesses; n++ {
+		if v.Check(n) == nil {
+			return n
 		}
+	}
+	return 0
+}
+
+// count counts the costs with v.Processes processes.
+func (v *jsonVariant) count(of seasons.Variant) error {
+	if v.Processes == 0 {
+		return fmt.Errorf("it takes none of %d to %d processes", countedProcesses, simcmd.MaxProcesses)
 	}
 	config := costs.Config{Variant: of, Processes: v.Processes, Window: countedWindow, Leader: true}
 	if of.Stride != nil { // Its window holds fewer messages than instances.
@@ -190,11 +203,12 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 }
 
 // printAssumptions prints what each variant assumes, in 100 columns.
-func printAssumptions(w io.Writer, variants []jsonVariant) error {
+func printAssumptions(w io.Writer, c *catalog.Catalog) error {
 	const assumesColumns = 60
 	t := grid.New("variant", "assumes")
 	t.Wrap(assumesColumns, 1)
-	for _, v := range variants {
+	for _, e := range c.All() {
+		v := describeVariant(c, e)
 		t.Rule()
 		t.Add(v.title(), strings.Join(v.Assumes, ";\n"))
 	}

@@ -11,6 +11,10 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
 // listed runs paxon variants and gives what it prints.
@@ -46,6 +50,29 @@ func TestTheHelpOfFlagsIsWrapped(t *testing.T) {
 		_, flags, _ := strings.Cut(out.String(), "Flags:\n")
 		requireColumns(t, flags)
 	}
+}
+
+func TestAssumptionsNeedNoSimulation(t *testing.T) {
+	built := 0
+	known, err := catalog.New(seasons.Season{
+		Name: "counted", Assumes: "a counter",
+		Apply: func(v seasons.Variant) seasons.Variant {
+			sound := v.Registers
+			v.Registers = func(h seasons.Host, n retransmit.Net[register.Message], c register.Config,
+			) register.Array {
+				built++
+				return sound(h, n, c)
+			}
+			return v
+		},
+	})
+	require.NoError(t, err)
+	var out bytes.Buffer
+	root := newRootCommand(cli.Program{Catalog: known})
+	root.SetOut(&out)
+	require.Zero(t, shell.Run(t.Context(), root, []string{"variants", "--assumptions"}))
+	require.Contains(t, out.String(), "a counter")
+	require.Zero(t, built)
 }
 
 func TestVariantsTakesNoArguments(t *testing.T) {
