@@ -3,6 +3,8 @@ package simulate
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,6 +25,9 @@ type Config struct {
 	Progress func(done uint64)
 }
 
+// patience is for how long Run waits for the runs in progress once the context has ended.
+const patience = 2 * time.Second
+
 // Report is the result of the runs.
 type Report struct {
 	Runs      uint64
@@ -39,6 +44,8 @@ type Report struct {
 	Time      time.Duration // Of the wall clock.
 	Checked   string        // The properties that any run has checked, as in sim.Result.
 	Sent      string        // The types of message that any run has sent, likewise.
+	// Unfinished lists the seeds of the runs that Run has given up waiting for, in ascending order.
+	Unfinished []uint64
 }
 
 // Add adds the result of a run.
@@ -88,26 +95,49 @@ type hunt struct {
 	done   atomic.Uint64
 	stop   atomic.Bool
 
-	mu     sync.Mutex
-	report Report
-	worst  *ViolationError // The one with the lowest seed.
+	mu      sync.Mutex
+	running map[uint64]bool // By seed.
+	report  Report
+	worst   *ViolationError // The one with the lowest seed.
 }
 
 // Run does the runs. It stops at a violation and returns a *ViolationError; if there are several, it
 // reports the lowest seed. If the context ends, Run returns its error and the report so far.
+// Nothing can stop a run whose part loops for ever, so its goroutine is then left behind.
 func Run(ctx context.Context, c Config) (Report, error) {
-	h := &hunt{config: c}
+	h := &hunt{config: c, running: map[uint64]bool{}}
 	begun := time.Now()
 	var workers sync.WaitGroup
 	for range c.Workers {
 		workers.Go(func() { h.work(ctx) })
 	}
-	workers.Wait()
-	h.report.Time = time.Since(begun)
+	await(ctx, &workers)
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	report := h.report
+	report.Time = time.Since(begun)
+	report.Unfinished = slices.Sorted(maps.Keys(h.running))
 	if h.worst != nil {
-		return h.report, h.worst
+		return report, h.worst
 	}
-	return h.report, ctx.Err()
+	return report, ctx.Err()
+}
+
+// await waits for the workers, but no longer than patience after the end of the context.
+func await(ctx context.Context, workers *sync.WaitGroup) {
+	ended := make(chan struct{})
+	go func() {
+		workers.Wait()
+		close(ended)
+	}()
+	select {
+	case <-ended:
+	case <-ctx.Done():
+	}
+	select {
+	case <-ended:
+	case <-time.After(patience):
+	}
 }
 
 func (h *hunt) work(ctx context.Context) {
@@ -117,6 +147,7 @@ func (h *hunt) work(ctx context.Context) {
 			return
 		}
 		seed := h.config.First + i
+		h.begin(seed)
 		h.add(seed, h.config.Kind.Do(seed, h.config.Coverage))
 		done := h.done.Add(1)
 		if h.config.Progress != nil {
@@ -125,9 +156,16 @@ func (h *hunt) work(ctx context.Context) {
 	}
 }
 
+func (h *hunt) begin(seed uint64) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.running[seed] = true
+}
+
 func (h *hunt) add(seed uint64, r Result) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	delete(h.running, seed)
 	h.report.Add(r)
 	if r.Violation != nil {
 		h.stop.Store(true)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
@@ -65,4 +66,25 @@ func TestStopsWithTheContext(t *testing.T) {
 	report, err := simulate.Run(ctx, c)
 	require.True(t, errors.Is(err, context.Canceled))
 	require.Less(t, report.Runs, uint64(20))
+}
+
+func TestARunThatNeverEndsIsNamedAfterAnInterrupt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ctx, cancel := context.WithCancel(t.Context())
+		c := config(5)
+		c.Kind.Do = func(seed uint64, _ bool) simulate.Result {
+			if seed == 9 {
+				<-t.Context().Done()
+			}
+			return simulate.Result{}
+		}
+		go func() {
+			synctest.Wait()
+			cancel()
+		}()
+		report, err := simulate.Run(ctx, c)
+		require.ErrorIs(t, err, context.Canceled)
+		require.Equal(t, []uint64{9}, report.Unfinished)
+		require.EqualValues(t, 4, report.Runs)
+	})
 }

@@ -27,12 +27,15 @@ const (
 )
 
 // Execute runs the command line of this process until it ends or a signal comes. It returns the exit status.
+// The first Ctrl-C asks the command to stop, and a second one ends the program at once.
 func Execute(root *cobra.Command, args []string) (status int) {
 	if !slices.Contains(args, "--"+cluster.UntilStdinEnds) { // A parent shows the end of a short trace.
 		abortOnCrash()
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+	forget := context.AfterFunc(ctx, exitOnCtrlC)
+	defer forget()
 	root.SetOut(cli.Guard(cli.Interruptible(ctx, os.Stdout)))
 	root.SetErr(cli.Interruptible(ctx, os.Stderr))
 	return Run(ctx, root, args[min(1, len(args)):])

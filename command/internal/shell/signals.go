@@ -3,11 +3,28 @@
 package shell
 
 import (
+	"os"
 	"os/signal"
 	"syscall"
+	"time"
 
 	"github.com/spf13/cobra"
 )
+
+// echoTime is for how long further signals count as the first one. Programs such as timeout send theirs
+// twice: to the command, and to its process group.
+const echoTime = 250 * time.Millisecond
+
+// exitOnCtrlC ends the program at the next Ctrl-C. It is for a command that was asked to stop, because that
+// may be stuck in a read or in a part's loop. A further SIGTERM does nothing: a process of a cluster may get
+// one from its supervisor and one from its parent, and must still stop in order.
+func exitOnCtrlC() {
+	<-time.After(echoTime)
+	again := make(chan os.Signal, 1)
+	signal.Notify(again, os.Interrupt)
+	<-again
+	os.Exit(StatusInterrupted)
+}
 
 // StaysOnHangUp marks a command that handles SIGHUP itself.
 const StaysOnHangUp = "stays on SIGHUP"

@@ -101,6 +101,11 @@ func (o *Options) hunt(ctx context.Context, kinds []simulate.Kind, notes io.Writ
 		if violation, ok := errors.AsType[*simulate.ViolationError](err); ok {
 			h.violation, err = violation, nil
 		}
+		for _, seed := range h.Unfinished {
+			progress.bar.Clear()
+			cli.Say(notes, "seed %d of %s has not ended: its run is very long, or a part loops for ever\n",
+				seed, h.what())
+		}
 		if h.Runs > 0 {
 			all = append(all, h)
 		}
