@@ -57,3 +57,36 @@ func TestTheVerdictComesBeforeMinimising(t *testing.T) {
 		}
 	}
 }
+
+// The season fails only in the first run that builds its registers, as one with a global variable may.
+func TestASeedThatDoesNotRepeatIsReported(t *testing.T) {
+	for _, part := range []string{"tob", "register"} {
+		failed := false
+		known, err := catalog.New(seasons.Season{
+			Name: "moody", Assumes: "nothing",
+			Apply: func(v seasons.Variant) seasons.Variant {
+				sound := v.Registers
+				v.Registers = func(h seasons.Host, n retransmit.Net[register.Message], c register.Config,
+				) register.Array {
+					if !failed {
+						failed = true
+						panic("on purpose")
+					}
+					return sound(h, n, c)
+				}
+				return v
+			},
+		})
+		require.NoError(t, err)
+		t.Chdir(t.TempDir())
+		o := Options{
+			Program: cli.Program{Name: "mine", Catalog: known}, Variant: "moody", Part: part, Processes: 3,
+			Seed: 7, Seeds: 1, Faults: "all", Lies: "all", Broadcasts: 4, Duration: 50 * time.Millisecond,
+		}
+		var out strings.Builder
+		err = o.Run(t.Context(), &out, io.Discard)
+		require.Regexp(t, `(?s)^seed 7: Hygiene: no panic .*not deterministic.*the order of a map`, err)
+		require.NotContains(t, err.Error(), "nothing is violated")
+		require.Contains(t, out.String(), "FAILED")
+	}
+}
