@@ -259,7 +259,8 @@ func TestOptionsAreChecked(t *testing.T) {
 		"instance 0: expected":                 {Instances: []register.Instance{0}},
 		"process p9: expected one of":          {Processes: []process.ID{9}},
 		"nothing to draw: expected events":     {From: time.Hour},
-		"expected events of these processes a": {Instances: []register.Instance{77}, From: time.Hour},
+		"expected events of these processes a": {Instances: []register.Instance{1}, From: time.Hour},
+		"instance 77: expected one of the":     {Instances: []register.Instance{1, 77}},
 	} {
 		_, err := draw.Pages(trace(t, "everything"), o)
 		require.ErrorContains(t, err, expected)

@@ -11,7 +11,7 @@ func hypotenuse(x, y float64) float64 { return max(math.Hypot(x, y), 1e-9) }
 
 // allIntervals draws the operations above the lines.
 func (d pen) allIntervals() {
-	for _, i := range d.intervals {
+	for _, i := range d.strip.content.intervals {
 		row, here := d.strip.intervals[i]
 		if !here {
 			continue

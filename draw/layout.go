@@ -64,6 +64,8 @@ type strip struct {
 	rows        []rows            // By lane.
 	intervals   map[*interval]int // Those in the strip, with their rows from the line outwards.
 	bars        map[*bar]int
+	offset      float64 // The widths of all earlier strips together.
+	content     content
 }
 
 // layout is where everything is.
@@ -106,6 +108,7 @@ func arrange(c *scene) *layout {
 		}
 	}
 	l.fill()
+	l.distribute()
 	l.settle()
 	l.countRows()
 	return l
@@ -215,7 +218,11 @@ func (l *layout) fill() {
 
 // begin begins a strip with a column.
 func (l *layout) begin(column int) (x float64) {
-	l.strips = append(l.strips, strip{first: column})
+	s := strip{first: column}
+	if n := len(l.strips); n > 0 {
+		s.offset = l.strips[n-1].offset + l.strips[n-1].width
+	}
+	l.strips = append(l.strips, s)
 	l.above = make([]tracks, len(l.lanes))
 	l.below = make([]tracks, len(l.lanes))
 	return leftPad
@@ -313,7 +320,7 @@ func (s *strip) stack(l *layout) {
 	}
 	const ofBars = -1
 	s.intervals, s.bars = map[*interval]int{}, map[*bar]int{}
-	for _, i := range l.intervals {
+	for _, i := range s.content.intervals {
 		last, busy := i.end, i.end
 		if i.width > 0 {
 			last, busy = i.begin, l.until(i.begin, i.width)
@@ -325,7 +332,7 @@ func (s *strip) stack(l *layout) {
 			r.operations[i.group] = max(r.operations[i.group], row+1)
 		}
 	}
-	for _, b := range l.bars {
+	for _, b := range s.content.bars {
 		if b.disk == 0 && s.shows(b.begin, b.end) {
 			row := place(sort{b.lane, ofBars}, b.begin, b.end)
 			if l.slides {

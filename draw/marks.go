@@ -9,7 +9,7 @@ import (
 
 // allMessages draws the arrows.
 func (d pen) allMessages() {
-	for _, m := range d.messages {
+	for _, m := range d.strip.content.messages {
 		class := " " + m.class()
 		title := m.from.String() + " to " + m.to.String() + ": " + tell.Pretty(m.text)
 		from, to := d.laneOf(m.from), d.laneOf(m.to)
@@ -71,11 +71,7 @@ func (l *layout) along(column int) float64 {
 	case column > last:
 		return l.along(last) + arrowReach
 	default:
-		x := l.x[column]
-		for _, s := range l.strips[:l.stripOf[column]] {
-			x += s.width
-		}
-		return x
+		return l.strips[l.stripOf[column]].offset + l.x[column]
 	}
 }
 
@@ -183,7 +179,7 @@ func (c *canvas) head(class string, x0, y0, x, y float64) {
 
 // blocksToDisks draws arrows to the shared disks. A block is there when the process is told so.
 func (d pen) blocksToDisks() {
-	for _, b := range d.bars {
+	for _, b := range d.strip.content.bars {
 		if b.disk == 0 {
 			continue
 		}
@@ -205,7 +201,7 @@ func (d pen) blocksToDisks() {
 
 // allBars draws the records that a process stores, from put to durable.
 func (d pen) allBars() {
-	for _, b := range d.bars {
+	for _, b := range d.strip.content.bars {
 		row, here := d.strip.bars[b]
 		if !here {
 			continue
@@ -226,7 +222,7 @@ func (d pen) allBars() {
 }
 
 func (d pen) allMarks() {
-	for _, m := range d.marks {
+	for _, m := range d.strip.content.marks {
 		i := d.column(m.at)
 		if m.shape >= electMark || !d.strip.shows(i, i) {
 			continue

@@ -66,8 +66,8 @@ type Options struct {
 	Title string
 	// Processes are the processes that are drawn, with the messages between them; empty for all.
 	Processes []process.ID
-	// Instances are the instances that are drawn; empty for all. If there are any, messages and marks
-	// without an instance are left out, too.
+	// Instances are the instances that are drawn; empty for all. Each must be in the trace. A message or
+	// a mark that names no instance is then drawn only if it has a payload that one of them delivers.
 	Instances []register.Instance
 	// From and To bound the time that is drawn, both included; a To of 0 is the end.
 	From, To time.Duration

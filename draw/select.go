@@ -40,6 +40,7 @@ type scene struct {
 	columnOf    []int           // By moment; of no meaning where nothing is drawn.
 	columns     []time.Duration // When each column is.
 	moments     [][]moment      // By column.
+	payloads    map[string]bool // Those that the selected instances deliver.
 	instances   int             // How many different ones the operations have, or else the messages.
 }
 
@@ -56,6 +57,9 @@ func choose(s story, o Options, slides bool) (*scene, error) {
 	if err := c.chooseLanes(); err != nil {
 		return nil, err
 	}
+	if err := c.chooseInstances(); err != nil {
+		return nil, err
+	}
 	c.messages = keep(c.messages, c.wantsMessage)
 	c.puts = keep(c.puts, func(u *put) bool {
 		return !o.without(Disk) && c.wants(u.process, u.instance) && c.during(u.begin, u.end)
@@ -70,7 +74,7 @@ func choose(s story, o Options, slides bool) (*scene, error) {
 	})
 	c.marks = keep(c.marks, func(m mark) bool {
 		local := m.kind == "" || m.kind == Leaders // Of no instance by nature.
-		wanted := c.laneOf(m.process) >= 0 && (local || c.wants(m.process, m.instance))
+		wanted := c.laneOf(m.process) >= 0 && (local || c.concerns(m.instance, m.text))
 		return wanted && !o.without(m.kind) && c.during(m.at, m.at)
 	})
 	c.forgetBeginning()
@@ -140,8 +144,7 @@ func (c *scene) during(begin, end moment) bool { return begin <= c.last && end >
 
 // wants says whether a process and an instance are drawn.
 func (c *scene) wants(p process.ID, l register.Instance) bool {
-	instances := c.options.Instances
-	return c.laneOf(p) >= 0 && (len(instances) == 0 || slices.Contains(instances, l))
+	return c.laneOf(p) >= 0 && c.selected(l)
 }
 
 func (c *scene) wantsOperation(p *operation) bool {
@@ -157,7 +160,7 @@ func (c *scene) wantsOperation(p *operation) bool {
 func (c *scene) wantsMessage(m *message) bool {
 	o := c.options
 	switch {
-	case !c.wants(m.from, m.instance), c.laneOf(m.to) < 0,
+	case c.laneOf(m.from) < 0, c.laneOf(m.to) < 0, !c.concerns(m.instance, m.text),
 		slices.ContainsFunc(kindsOfMessage(m.text, m.from, m.to), o.without):
 		return false
 	}

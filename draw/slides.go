@@ -71,9 +71,12 @@ func newDeck(events iter.Seq2[sim.TraceEvent, error], o Options, most int) (*dec
 		return nil, err
 	}
 	if len(c.columns) > most {
-		return nil, fmt.Errorf(
-			"%d steps: expected at most %d for slides; select an instance, or a time before %v",
-			len(c.columns), most, c.columns[most])
+		instance := "an instance, or "
+		if len(o.Instances) == 1 || len(s.instanceNumbers()) == 0 {
+			instance = ""
+		}
+		return nil, fmt.Errorf("%d steps: expected at most %d for slides; select %sa time before %v",
+			len(c.columns), most, instance, c.columns[most])
 	}
 	d := &deck{title: atMost(titleLines, o.Title, titleSize)}
 	top := slideMargin + leading*titleSize*float64(len(d.title))

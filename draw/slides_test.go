@@ -13,6 +13,7 @@ import (
 
 	"paxon/draw"
 	"paxon/process"
+	"paxon/register"
 	"paxon/sim"
 	"paxon/sim/figures"
 	"paxon/sim/tell"
@@ -78,7 +79,12 @@ func TestLimitsOfSlides(t *testing.T) {
 	}
 	_, err := draw.Slides(given(long), draw.Options{})
 	require.EqualError(t, err,
-		"501 steps: expected at most 500 for slides; select an instance, or a time before 500ns")
+		"501 steps: expected at most 500 for slides; select a time before 500ns")
+	_, err = draw.Slides(given(long), draw.Options{Instances: []register.Instance{1}})
+	require.EqualError(t, err, "instance 1: the trace has no instances: expected a selection by time")
+	delivery := sim.TraceEvent{Nanoseconds: 999, Event: "deliver", Process: 1, Instance: 1, Text: "[]"}
+	_, err = draw.Slides(given(append(long, delivery)), draw.Options{})
+	require.ErrorContains(t, err, "select an instance, or a time before 500ns")
 	last, err := draw.Slide(given(long), draw.Options{})
 	require.NoError(t, err)
 	require.Equal(t, "p1 broadcasts m", parse(t, string(last)).Title)

@@ -115,7 +115,7 @@ func (l *layout) place(index int, above, below float64) placed {
 // cutBars finds which links are cut in a strip, those that are at the same time as one.
 func (l *layout) cutBars(s strip) []cutBar {
 	var bars []cutBar
-	for _, c := range l.cuts {
+	for _, c := range s.content.cuts {
 		begin, end := l.column(c.begin), l.column(c.end)
 		if !s.shows(begin, end) {
 			continue
@@ -225,7 +225,7 @@ func (d pen) cutLinks() {
 
 // phasesOfLanes draws when processes are down, when they lead and when they lie.
 func (d pen) phasesOfLanes() {
-	for _, p := range d.phases {
+	for _, p := range d.strip.content.phases {
 		begin, end := d.column(p.begin), d.column(p.end)
 		if !d.strip.shows(begin, end) {
 			continue
@@ -258,7 +258,7 @@ func (d pen) lifelines() {
 			continue
 		}
 		x := d.strip.edge
-		for _, p := range d.phases {
+		for _, p := range d.strip.content.phases {
 			begin, end := d.column(p.begin), d.column(p.end)
 			if p.kind != isDown || p.process != lane.process || !d.strip.shows(begin, end) {
 				continue

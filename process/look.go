@@ -40,6 +40,11 @@ type Wording struct {
 	Like  string // As in Look.
 	Label string // A value may follow ": ". The text need not have that one.
 
+	// Instance says where a message or a fact names an instance that it is about, if not in its first field.
+	// It is the text before the number, such as "commit=L". With "+1" at its end, the next instance is meant.
+	// A picture of some instances shows the text if any of its wordings names one of them.
+	Instance string
+
 	Says      string // The predicate of a sentence about a fact.
 	Redundant bool   // Only a checker needs the fact. Other events show the same step.
 	Stored    string // The object of a sentence about a record.

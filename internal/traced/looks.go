@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"paxon/process"
+	"paxon/register"
 )
 
 //nolint:gochecknoglobals // It does not change once the packages are initialized.
@@ -33,4 +34,24 @@ func (t Text) Looks() []process.Wording {
 		return known[word]
 	}
 	return known[t.Name]
+}
+
+// Instances lists the instances that a text is about: that of its first field, or else those that its
+// wordings name.
+func (t Text) Instances() (all []register.Instance) {
+	if t.Instance != 0 {
+		return []register.Instance{t.Instance}
+	}
+	for _, w := range known[t.Name] {
+		mark, next := strings.CutSuffix(w.Instance, "+1")
+		if mark == "" || !strings.Contains(t.Plain, w.Has) || !strings.Contains(t.Plain, mark) {
+			continue
+		}
+		l := Number(t.Plain, mark)
+		if next {
+			l++
+		}
+		all = append(all, l)
+	}
+	return all
 }
