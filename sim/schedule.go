@@ -167,7 +167,7 @@ type Intervention struct {
 	For      time.Duration
 	Process  process.ID
 	From, To process.ID
-	Message  string // The first word of the message's text in a trace, such as ackREAD.
+	Message  string // The first word of the message's text in a trace, such as ackREAD. See OwnNames.
 	Nth      int    // 0 and 1 are for the first.
 	Links    []Link
 	Disk     int // From 1.

@@ -24,6 +24,7 @@ const (
 	upsetVersion    = 4 // Of a schedule with failover, hints, stops or pauses.
 	linkedVersion   = 5 // Of a schedule with switches or lines.
 	carelessVersion = 6 // Of a schedule with a careless outsider.
+	namedVersion    = 7 // Of a schedule with OwnNames.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -136,6 +137,9 @@ func (s Schedule) Write(out io.Writer) error {
 	}
 	if s.careless() {
 		version = carelessVersion
+	}
+	if s.ownNames() {
+		version = namedVersion
 	}
 	head, err := encoded(jsonSchedule{
 		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
@@ -258,9 +262,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version < scheduleVersion || kind.Version > carelessVersion {
+	if kind.Version < scheduleVersion || kind.Version > namedVersion {
 		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, carelessVersion)
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, namedVersion)
 	}
 	var file struct {
 		jsonSchedule

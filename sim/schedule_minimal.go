@@ -42,6 +42,8 @@ func (s Schedule) minimal(m *minimal) (Schedule, shrink.Report, error) {
 		return Subject{Variant: m.variant}.shorten(s, 0, aim{s.Property, m.until != nil}, m.budget,
 			m.progress)
 	}
+	_, given := s.play(m.variant, nil, m.until)
+	m.misnames = given.misnamed
 	m.Interventions = sorted(m.Interventions, byAct)
 	before := len(s.Interventions)
 	err := m.shorten()
@@ -71,6 +73,7 @@ type minimal struct {
 	until    func(v *Violation) bool // Not nil if the run must end in a plain violation,
 	most     uint64                  // after so many events at most.
 	progress func(shrink.Progress) bool
+	misnames bool // The given schedule calls a message by the name of another.
 }
 
 // last plays the schedule once more, for what is seen in it.
@@ -84,8 +87,11 @@ func (m *minimal) last() {
 
 // try says whether a schedule has the violation, and which of its interventions had an effect.
 func (m *minimal) try(s Schedule) (effective []Intervention, falls bool) {
-	r, effective := s.play(m.variant, nil, m.until)
-	return effective, r.Last != nil && r.Violation.Property == m.Property &&
+	r, p := s.play(m.variant, nil, m.until)
+	if p.misnamed && !m.misnames { // A shorter run may be the first to send a second name of some type.
+		return nil, false
+	}
+	return p.effects(), r.Last != nil && r.Violation.Property == m.Property &&
 		(m.until == nil || m.until(r.Last) && r.Steps <= m.most)
 }
 
@@ -210,13 +216,18 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 	return s, CheckLiars(v, s.Processes, len(s.Liars())) == nil
 }
 
-// plainerLinks takes the lines away, or else the switches.
+// plainerLinks takes the lines away, or else the switches. OwnNames stays, because it is about the schedule.
 func plainerLinks(s Schedule, _ seasons.Variant) (Schedule, bool) {
-	had := len(s.Lines)+len(s.Switches) > 0
-	if len(s.Lines) == 0 {
-		s.Switches = nil
+	if len(s.Lines) > 0 {
+		s.Lines = nil
+		return s, true
 	}
-	s.Lines = nil
+	var kept []Switch
+	if s.ownNames() {
+		kept = []Switch{OwnNames}
+	}
+	had := len(s.Switches) > len(kept)
+	s.Switches = kept
 	return s, had
 }
 

@@ -17,9 +17,10 @@ type player struct {
 	effective     []bool            // By intervention: whether it changed anything.
 	outsiders     map[int]*outsider // By number, also those that have expired.
 
-	names   messageNames
-	waiting map[thing][]waitingFor
-	kept    int // Of the crash that is done by hand right now.
+	names    *messageNames
+	misnamed bool // An intervention has changed a message whose own name is another: see OwnNames.
+	waiting  map[thing][]waitingFor
+	kept     int // Of the crash that is done by hand right now.
 }
 
 // waitingFor is an intervention that waits for an event.
@@ -66,21 +67,22 @@ func (s Schedule) Unmatched(v seasons.Variant) (unmatched []Intervention) {
 	return unmatched
 }
 
-// play does the run and lists the interventions that changed anything.
-func (s Schedule) play(
-	v seasons.Variant, trace *Trace, until func(v *Violation) bool,
-) (Result, []Intervention) {
+// play does the run, and returns its player too.
+func (s Schedule) play(v seasons.Variant, trace *Trace, until func(v *Violation) bool) (Result, *player) {
 	p := s.player(v, trace)
 	p.config.Until = until
 	p.calendar()
-	result := p.finish()
-	var effective []Intervention
-	for n, i := range s.Interventions {
+	return p.finish(), p
+}
+
+// effects lists the interventions that have changed anything.
+func (p *player) effects() (effective []Intervention) {
+	for n, i := range p.interventions {
 		if p.effective[n] {
 			effective = append(effective, i)
 		}
 	}
-	return result, effective
+	return effective
 }
 
 // player makes the world of a schedule, without anything on its calendar.
@@ -114,7 +116,7 @@ func newPlayer(r *runner, interventions []Intervention) *player {
 	p := &player{
 		runner: r, interventions: interventions,
 		effective: make([]bool, len(interventions)), outsiders: map[int]*outsider{},
-		names: messageNames{}, waiting: map[thing][]waitingFor{},
+		names: &messageNames{own: slices.Contains(r.switches, OwnNames)}, waiting: map[thing][]waitingFor{},
 	}
 	for n, i := range interventions {
 		if name := i.thing(); name != (thing{}) {
@@ -313,9 +315,9 @@ func (p *player) Message(
 ) []time.Duration {
 	arrivals := []time.Duration{Calm}
 	lost := false
-	for _, i := range p.passes(thing{
-		of: aMessage, from: from, to: to, message: p.names.of(packet),
-	}) {
+	name := p.names.of(packet)
+	for _, i := range p.passes(thing{of: aMessage, from: from, to: to, message: name}) {
+		p.misnamed = p.misnamed || name != ownName(packet)
 		switch i.Act {
 		case ActLoss:
 			lost = true

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"reflect"
-	"strings"
 	"time"
 
 	"paxon/process"
@@ -15,7 +13,7 @@ func Record(c Config, seed uint64) (Schedule, Result) {
 	c.Joins = false
 	r := newRunner(c, seed)
 	limits := r.limits()
-	r.record = &recorder{runner: r, names: messageNames{}, moments: map[thing]moment{}}
+	r.record = &recorder{runner: r, names: &messageNames{own: true}, moments: map[thing]moment{}}
 	result := r.run(r.record, limits, nil)
 	s := Schedule{
 		Variant: r.plan.name, Processes: c.Processes, Duration: r.config.Duration, Bound: c.Bound,
@@ -30,14 +28,14 @@ func Record(c Config, seed uint64) (Schedule, Result) {
 			s.Interventions = append(s.Interventions, i)
 		}
 	}
-	return s, result
+	return r.record.names.declare(s), result
 }
 
 // recorder is the driver of a run that is recorded. It passes on the choices of the runner.
 type recorder struct {
 	*runner
 	interventions []Intervention
-	names         messageNames
+	names         *messageNames
 	moments       map[thing]moment
 }
 
@@ -63,25 +61,6 @@ func (r *recorder) passes(name thing) {
 	}
 	m.count++
 	r.moments[name] = m
-}
-
-// messageNames are the first words of messages, by type.
-type messageNames map[reflect.Type]string
-
-func (n messageNames) of(packet retransmit.Packet) string {
-	t := reflect.TypeOf(packet.Body)
-	name, known := n[t]
-	if !known {
-		if m, is := packet.Body.(interface{ MessageName() string }); is { // One type stands for many.
-			return m.MessageName()
-		}
-		var fields bool
-		if name, _, fields = strings.Cut(printed(packet.Body), "("); !fields && t != nil {
-			name = t.Name() // Messages of one type may differ in all of their text.
-		}
-		n[t] = name
-	}
-	return name
 }
 
 // note keeps an intervention, and returns its number. Its time is now unless it has another.

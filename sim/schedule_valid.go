@@ -82,7 +82,7 @@ func (s Schedule) Valid() error {
 
 func (s Schedule) validLinks() error {
 	for _, name := range s.Switches {
-		if known := append(switches(), diagnosed); !slices.Contains(known, name) {
+		if known := append(switches(), diagnosed, OwnNames); !slices.Contains(known, name) {
 			return fmt.Errorf("switch %.20q: expected one of %v", name, known)
 		}
 	}

@@ -75,6 +75,7 @@ func (u Subject) Open(schedule Schedule, trace *Trace) *Session {
 		}
 	}
 	s.player = s.schedule.player(u.Variant, trace)
+	s.player.names.free = s.namesNoMore
 	s.world = s.player.world
 	s.agenda = &agenda{world: s.world, names: s.player.names, selfFirst: schedule.Level != ""}
 	s.world.events.agenda = s.agenda
@@ -125,7 +126,7 @@ func (s *Session) Schedule() Schedule {
 	if fallen := s.verdict.fallen; len(fallen) > 0 {
 		written.Property, written.Detail = fallen[0].Property, fallen[0].Detail
 	}
-	return written
+	return s.player.names.declare(written)
 }
 
 // Forget drops the interventions that are still to come. With Do, it forks a run.

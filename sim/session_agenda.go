@@ -120,7 +120,7 @@ type item struct {
 // methods that name an event do nothing for a nil agenda.
 type agenda struct {
 	world     *World
-	names     messageNames
+	names     *messageNames
 	selfFirst bool // A process takes its messages to itself before anything else happens.
 	items     []*item
 	last      *item // The one added last.
