@@ -67,7 +67,7 @@ function Task({ story }: { story: Telling }) {
       <div class="row">
         {goals && <Goals goals={goals} onEvent={seek} />}
         {earned && <b class="holds solved">✓ Solved.</b>}
-        {!earned && solved && <b class="holds solved">✓ That solves it. Only a run of your own counts.</b>}
+        {!earned && solved && <b class="holds solved">✓ That solves it, but earns nothing.</b>}
         {!solved && !solving && story.needs?.map((need) => <Need key={need} of={need} />)}
         <Button class={spoiled || lost ? "main" : ""} onClick={() => send({ op: "again" })}>
           Again
@@ -97,7 +97,7 @@ function Beyond({ story }: { story: Telling }) {
   const finished = story.solved || !story.goals;
   const go = (event: MouseEvent) => {
     if (event.detail > 1) return;
-    if (finished) storyProgress.close(story.name);
+    if (story.earned || !story.goals) storyProgress.close(story.name);
     if (slides) turn(1);
     else if (next) tell(next);
     else enter("playground");
