@@ -70,6 +70,10 @@ func (c *client) call() {
 	if r.measured {
 		r.notePeaks()
 	}
+	const afterEcho = 20 // Calls, which can see what the echo has done.
+	if r.echo != nil && len(r.history.calls) == r.allCalls()-afterEcho {
+		r.echo()
+	}
 	c.made++
 	opened := r.history.begin(c.id, c.drawOp(), r.now())
 	c.last, c.open = opened, opened

@@ -42,6 +42,7 @@ type run struct {
 	sent      uint64   // Counts messages and proposals.
 	busy      int      // Counts the clients that have calls left.
 	cause     *call    // The call that has led to the running handler, or nil.
+	echo      func()   // Delivers the duplicate of plan.echoes.
 
 	history  history
 	peaks    map[string]int // Of the memory of each holder, in the first half of a measured run.
@@ -203,6 +204,9 @@ func (r *run) carry(from, to process.ID, m any, lossy int, receive func(m any)) 
 			r.note(e.as(receives, "gets "+remark+"from"))
 			r.handle(to, p.cause, func() { receive(r.cloned("a message", p.value)) })
 		})
+	}
+	if r.echoes && r.echo == nil && from == process.ID(kit.Servers+len(r.calls)) {
+		r.echo = func() { arrive(0, "a DUPLICATE ") }
 	}
 	r.note(e.as(sends, "still WAITS for a message from"))
 	switch {

@@ -86,7 +86,7 @@ func (s *server) Propose(entry any) {
 	e := event{at: s.id, cause: r.cause}
 	var delay time.Duration
 	switch {
-	case r.strikes(failingServers, 10):
+	case r.strikes(failingServers, r.wasted):
 		r.note(e.as(wastes, "proposes, but that is LOST"))
 		return
 	case r.strikes(lateDuplicates, 20):

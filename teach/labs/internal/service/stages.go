@@ -37,7 +37,7 @@ func Stages() []Stage {
 		{"Lost replies", "Replies are lost, too.", 15, 30},
 		{"Clients at once", "The clients append at the same time.", 5, 60},
 		{"Late duplicates", "Messages come late or twice, and proposals come late.", 10, 150},
-		{"Failing servers", "Servers crash, are cut off, or lose proposals. One may never return.", 10, 100},
+		{"Failing servers", "Servers crash, are cut off, or lose proposals. One may never return.", 10, 125},
 		{"Fresh reads", "Clients call Get while others append, and servers lag behind the log.", 15, 200},
 		{"Snapshots", "Servers continue from snapshots, their own and those of others.", 15, 200},
 		{"Bounded memory", "The runs are long. Memory must not grow with the calls.", 10, 11},
@@ -89,6 +89,8 @@ type plan struct {
 	calls    []int         // How many each client makes.
 	heals    time.Duration // No fault begins later.
 	latest   time.Duration // The longest delay of a duplicate.
+	wasted   int           // The percentage of proposals that are lost.
+	echoes   bool          // The last client's first request comes again near the end.
 	measured bool          // The run has no faults, its values stay empty, and its memory is judged.
 	recorded bool          // The run keeps its events.
 }
@@ -96,13 +98,16 @@ type plan struct {
 // planOf plans a run of a stage, by its number from 0.
 func planOf(stage, n int, seed uint64) plan {
 	p := plan{stage: stage, seed: seed + uint64(n), calls: []int{6, 6, 6}}
-	p.heals, p.latest = 1500*time.Millisecond, 3*timeout
+	p.heals, p.latest, p.wasted = 1500*time.Millisecond, 3*timeout, 10
 	switch {
+	case stage == failingServers && n >= 100: // Some mistakes need a lost proposal at each server.
+		p.wasted = 60
 	case stage < boundedMemory:
 	case n == 0:
 		p.calls, p.heals, p.measured = []int{400, 400, 400}, 0, true
 	default: // A store must not save memory by forgetting a client, even one that has long been silent.
 		p.calls, p.heals, p.latest = []int{100, 100, 10}, 10*time.Second, 10*time.Second
+		p.echoes = true
 	}
 	return p
 }
@@ -133,7 +138,7 @@ func (parts *Parts) shorter(best *run, pulse func()) *run {
 	p, fewest := best.plan, len(best.relevant())
 	for _, calls := range [][]int{{1}, {2}, {1, 1}, {3}, {2, 2}, {3, 3}} {
 		p.calls = calls
-		for range tries {
+		for try := range tries {
 			pulse()
 			p.seed++
 			r := parts.play(p)
@@ -144,7 +149,7 @@ func (parts *Parts) shorter(best *run, pulse func()) *run {
 			if events < fewest {
 				best, fewest = r, events
 			}
-			if r.flaw.stuck && events <= enough/2 { // Such runs are long, so the first short one must do.
+			if r.flaw.stuck && fewest <= enough && try >= tries/10 { // Such runs are slow.
 				return best
 			}
 		}
