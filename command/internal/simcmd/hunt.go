@@ -145,7 +145,7 @@ func (o *Options) again(h hunted) string {
 		what += " --part machine"
 	case sim.OfBroadcast:
 	}
-	if o.given("edits") {
+	if o.given("edits") && h.Variant.Fixed == "" { // Only --variant all takes the flag otherwise.
 		what += fmt.Sprintf(" --edits %d", o.Edits)
 	}
 	if o.Joins {
