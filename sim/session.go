@@ -234,7 +234,8 @@ func (s *Session) Skip(event int) {
 }
 
 // Finish steps to the Events of the schedule that was opened, and through all its interventions by hand. If
-// the faults heal, it goes on until nothing is owed or a property has fallen.
+// the faults heal, it goes on until nothing is owed or a property has fallen. The result has the violation
+// of the property that the schedule names, if that has fallen, and otherwise the first.
 func (s *Session) Finish() Result {
 	for s.unfinished() && s.Step() {
 	}
@@ -242,6 +243,9 @@ func (s *Session) Finish() Result {
 	r.Steps = uint64(s.Events())
 	if fallen := s.verdict.fallen; len(fallen) > 0 {
 		r.Violation, r.Last = &fallen[0].Violation, &fallen[len(fallen)-1].Violation
+	}
+	if named := s.verdict.find(s.schedule.Property); named != nil {
+		r.Violation = &named.Violation
 	}
 	return r
 }

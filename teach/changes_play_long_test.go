@@ -136,7 +136,7 @@ func TestAnExportedTestOfCASPaxosRuns(t *testing.T) {
 	}
 	out, err := run(d.Variant)
 	require.NoError(t, err, out)
-	require.Contains(t, out, followed(t, d.do("link", "").Link).Session().Fallen()[0].Property)
+	require.Contains(t, out, d.Fall.Name)
 
 	out, err = run("caspaxos")
 	require.Error(t, err, out)

@@ -117,7 +117,7 @@ func pictures(name string, pages [][]byte, err error) (files []File, _ error) {
 func (r *Run) withSchedule(kind string) ([]File, error) {
 	const name = "schedule.json"
 	s, out := r.fork(r.At() == 0).session.Schedule(), &strings.Builder{}
-	if v := r.subject.Open(s, nil).Finish().Violation; v != nil { // A healed run goes on to its end.
+	if v := r.violationOf(s); v != nil {
 		s.Property, s.Detail = v.Property, v.Detail
 	}
 	if err := s.Write(out); err != nil {
@@ -132,6 +132,18 @@ func (r *Run) withSchedule(kind string) ([]File, error) {
 		files = append(files, File{"schedule_test.go", r.kind.test(s, comment, name)})
 	}
 	return files, nil
+}
+
+// violationOf is the gravest violation in the run of a schedule, nil if there is none. A healed run goes on to
+// its end.
+func (r *Run) violationOf(s sim.Schedule) *sim.Violation {
+	session := r.subject.Open(s, nil)
+	first := session.Finish().Violation
+	isRecording := s.Level == "" && s.Events == 0 // Schedule.Play reports only its first violation.
+	if first == nil || isRecording {
+		return first
+	}
+	return &gravestIn(session).Violation
 }
 
 // draft is a story with a step for each column, for its author to edit.

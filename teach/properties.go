@@ -88,8 +88,10 @@ func (r *Run) Properties() []Property {
 }
 
 // gravest is the most important property that has fallen at the present event, nil if none has.
-func (r *Run) gravest() *sim.Property {
-	for _, p := range r.session.Properties() {
+func (r *Run) gravest() *sim.Property { return gravestIn(r.session) }
+
+func gravestIn(s *sim.Session) *sim.Property {
+	for _, p := range s.Properties() {
 		if p.Standing == sim.Fallen {
 			return &p
 		}
