@@ -32,10 +32,11 @@ func TestGrades(t *testing.T) {
 	tables := gradeTable("Seasons", "%#q", catalog.SeasonGrades()) +
 		gradeTable("Engines of the store", "%#q", catalog.EngineGrades()) +
 		gradeTable("Features", "%s", catalog.FeatureGrades())
-	head, found, _ := strings.Cut(string(page), "\n## ")
+	const firstTable = "\n## Seasons\n"
+	head, found, _ := strings.Cut(string(page), firstTable)
 	if *rewrite {
 		require.NoError(t, os.WriteFile("grades.md", []byte(head+tables), 0o600))
 		return
 	}
-	require.Equal(t, tables, "\n## "+found, "run bash .ci/renew")
+	require.Equal(t, tables, firstTable+found, "run bash .ci/renew")
 }
