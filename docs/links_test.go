@@ -22,9 +22,12 @@ func TestLinks(t *testing.T) {
 
 func TestIndexHasEveryPage(t *testing.T) {
 	index := fileText(t, "README.md")
+	forContributors := section(t, fileText(t, "../CONTRIBUTING.md"), "Pages for contributors")
 	require.NoError(t, fs.WalkDir(os.DirFS("."), ".", func(file string, _ fs.DirEntry, err error) error {
-		if path.Ext(file) == ".md" && file != "README.md" && !strings.Contains(index, "]("+file+")") {
-			t.Errorf("docs/README.md has no link to %s: expected a row with the task that it serves", file)
+		isPage := path.Ext(file) == ".md" && file != "README.md"
+		listed := strings.Contains(index, "]("+file+")") || strings.Contains(forContributors, "](docs/"+file+")")
+		if isPage && !listed {
+			t.Errorf("no index links to %s: expected a row in docs/README.md or in CONTRIBUTING.md", file)
 		}
 		return err
 	}))
