@@ -148,7 +148,7 @@ func TestBadTrace(t *testing.T) {
 		{start + `{"event":"deliver","process":1,"instance":1,"text":"[\"a\"…(]"}`, "a batch such as"},
 		{start + `{"event":"broadcast","process":1,"text":"a"}`, "a quoted value"},
 		{start + `{"event":"liar","process":1}`, "p1 is a liar"},
-		{start + `{"event":"fact","process":1,"text":"` + sim.Carries{}.String() + `"}`, "replicated machine"},
+		{start + `{"event":"fact","process":1,"text":"carries a machine"}`, "replicated machine"},
 		{start + `{"event":"outcome","process":1,"text":"a"}`, "one such as"},
 		{start + `{"event":"outcome","process":1,"text":"\"a\" delivered at 1/0"}`, "its broadcast before"},
 		{

@@ -18,8 +18,8 @@ const OwnNames Switch = "names"
 type messageNames struct {
 	first map[reflect.Type]string // The name of the first message of each type.
 	own   bool                    // See OwnNames.
-	// free reports whether no intervention that is still to come names a message. It is nil, or is asked once,
-	// when a type shows its second name. If it says yes, the run goes on with own names.
+	// free reports whether no intervention that is still to come names a message. It is nil, or is asked
+	// once, when a type shows its second name. If it says yes, the run goes on with own names.
 	free   func() bool
 	varied bool // A message has got another name than the first of its type.
 }

@@ -27,8 +27,8 @@ func Isolated() bool { return os.Getenv(isolated) != "" }
 
 // Isolate runs this program again, with the same arguments, in a network namespace of its own.
 // NewNamespaces works there, and cannot change the network of the machine. Isolate returns the exit status.
-// When ctx ends, it stops the program with SIGTERM: SIGINT could count as a second Ctrl-C. It needs root, or a
-// machine on which users may create namespaces.
+// When ctx ends, it stops the program with SIGTERM: SIGINT could count as a second Ctrl-C. It needs root, or
+// a machine on which users may create namespaces.
 func Isolate(ctx context.Context) (status int, err error) {
 	executable, err := os.Executable()
 	if err != nil {
