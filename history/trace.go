@@ -8,7 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -114,8 +113,8 @@ func (t *tracer) fact(e sim.TraceEvent) error {
 			Expected: "a run of the broadcast alone, as with --part tob",
 		}
 	}
-	to := traced.Number(e.Text, "L")
-	if e.Text == (sim.Skips{To: to}).String() {
+	var to register.Instance
+	if found, _ := fmt.Sscanf(e.Text, "skips to L%d", &to); found == 1 { // See sim.Skips.
 		t.skipped[e.Process] = true
 		t.next[e.Process] = to
 	}

@@ -72,7 +72,8 @@ func (s Schedule) play(v seasons.Variant, trace *Trace, until func(v *Violation)
 	p := s.player(v, trace)
 	p.config.Until = until
 	p.calendar()
-	return p.finish(), p
+	result := p.finish()
+	return result, p
 }
 
 // effects lists the interventions that have changed anything.

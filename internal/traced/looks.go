@@ -47,7 +47,7 @@ func (t Text) Instances() (all []register.Instance) {
 		if mark == "" || !strings.Contains(t.Plain, w.Has) || !strings.Contains(t.Plain, mark) {
 			continue
 		}
-		l := Number(t.Plain, mark)
+		l := instanceAfter(t.Plain, mark)
 		if next {
 			l++
 		}

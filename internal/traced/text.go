@@ -75,9 +75,9 @@ func Instance(text string) register.Instance {
 	return 0
 }
 
-// Number is the instance whose number follows the first occurrence of a mark, such as "commit=L". It is 0 if
-// there is none.
-func Number(text, mark string) register.Instance {
+// instanceAfter is the instance whose number follows the first occurrence of a mark, such as "commit=L".
+// It is 0 if there is none.
+func instanceAfter(text, mark string) register.Instance {
 	_, rest, _ := strings.Cut(Plain(text), mark)
 	l, _, _ := cutNumber(rest)
 	return register.Instance(l)

@@ -23,7 +23,7 @@ func exitOnCtrlC() {
 	again := make(chan os.Signal, 1)
 	signal.Notify(again, os.Interrupt)
 	<-again
-	os.Exit(StatusInterrupted)
+	os.Exit(StatusInterrupted) //nolint:revive // The command cannot return to main.
 }
 
 // StaysOnHangUp marks a command that handles SIGHUP itself.
