@@ -58,7 +58,8 @@ func TestRemember(t *testing.T) {
 
 // The memory of a register at rest holds no longer than the promise of its copies.
 func TestRememberedTerm(t *testing.T) {
-	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<process.TurnBits | 3}}
+	const turn = 1<<process.TurnBits | 3
+	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: turn}}
 	state := State{Version: 7}
 	wrote.Value = state.Encode()
 	for _, later := range []Standing{
@@ -76,7 +77,8 @@ func TestRememberedTerm(t *testing.T) {
 
 // A copy that changes at rest takes with it what the proposer knew.
 func TestChangedAtRest(t *testing.T) {
-	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: 1<<process.TurnBits | 3}}
+	const turn = 1<<process.TurnBits | 3
+	wrote := register.Copy{Written: register.Round{Number: 5, Process: 1, Incarnation: turn}}
 	now := &Standing{Configuration: Configuration{Epoch: 3}, Age: 4}
 	state := State{Version: 7}
 	wrote.Value = state.Encode()

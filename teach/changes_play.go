@@ -120,7 +120,8 @@ func (casPaxos) check(s sim.Schedule) error {
 }
 
 func (casPaxos) hunted(variant string) bool {
-	return slices.ContainsFunc(changeMenu(), func(e changeEntry) bool { return e.hunted && e.name == variant })
+	isHunted := func(e changeEntry) bool { return e.hunted && e.name == variant }
+	return slices.ContainsFunc(changeMenu(), isHunted)
 }
 
 // calls has grow only while the cluster lacks a process.

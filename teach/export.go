@@ -134,8 +134,8 @@ func (r *Run) withSchedule(kind string) ([]File, error) {
 	return files, nil
 }
 
-// violationOf is the gravest violation in the run of a schedule, nil if there is none. A healed run goes on to
-// its end.
+// violationOf is the gravest violation in the run of a schedule, nil if there is none. A healed run goes on
+// to its end.
 func (r *Run) violationOf(s sim.Schedule) *sim.Violation {
 	session := r.subject.Open(s, nil)
 	first := session.Finish().Violation

@@ -66,7 +66,9 @@ func TestASingleSlideShowsTheCrashThatIsTheCause(t *testing.T) {
 	const early, late = 2, 14
 	s := scene.Still{
 		Scene: scene.Scene{Nodes: []scene.Actor{{Name: "p1"}}}, From: late, Now: late,
-		Turns: []scene.Turn{{Column: early, Node: "p1", Kind: "crash"}, {Column: 9, Node: "p1", Kind: "call"}},
+		Turns: []scene.Turn{
+			{Column: early, Node: "p1", Kind: "crash"}, {Column: 9, Node: "p1", Kind: "call"},
+		},
 	}
 	crossed := func(s scene.Still) bool {
 		return slices.ContainsFunc(slide.Of(s).Shapes, func(shape slide.Shape) bool {

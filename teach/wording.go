@@ -10,8 +10,8 @@ import (
 // isFast says whether a round belongs to no process: it is a fast one.
 func isFast(round string) bool { return strings.HasPrefix(round, "0.p0.") }
 
-// inWords marks an error as one in the terms of the protocol, and puts it into the words of the run. Any other
-// error stays as it is: its "copy" may be a verb, and its "round" a part of an order that must be typed so.
+// inWords marks an error as one in the terms of the protocol, and puts it into the words of the run. Any
+// other error stays as it is: its "copy" may be a verb, and its "round" a word that an order needs.
 func (r *Run) inWords(err error) error {
 	if err == nil {
 		return nil

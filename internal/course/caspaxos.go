@@ -15,10 +15,10 @@ func (d *deck) changeIdea() {
 			"It is one of many functions that CASPaxos can apply.", []float64{0.28, 0.72},
 		[]string{"The function", "What it makes of the state x, which is a version and a value"},
 		[]string{"*Initialise* with v", "If there is no x yet, then (0, v). Otherwise x."},
-		[]string{"*Compare and set* v", "If x still has the version 5 that the client has read, then (6, v). " +
-			"Otherwise x."},
+		[]string{"*Compare and set* v", "If x still has the version 5 that the client has read, " +
+			"then (6, v). Otherwise x."},
 		[]string{"*Read*", "x, unchanged."},
-		[]string{"*Append* v", "x with v at its end. The stories use this one, because it shows each change."})
+		[]string{"*Append* v", "x with v at its end. The stories use it to show each change."})
 }
 
 // changeAlgorithm has the rules for a change, and the idea of their proof.

@@ -19,7 +19,8 @@ func Of(s scene.Still) *Page {
 	s = cropped(s)
 	if s.Verdict != "" {
 		below.H -= verdictHeight / 2
-		p.Paragraph(Area{below.X, below.Y + below.H + 4, below.W, verdictHeight}, Style{17, Bad, false}, s.Verdict)
+		foot := Area{below.X, below.Y + below.H + 4, below.W, verdictHeight}
+		p.Paragraph(foot, Style{17, Bad, false}, s.Verdict)
 		if s.Now-s.Cause < mostColumns {
 			s.From = min(s.From, max(0, s.Cause-1))
 		}

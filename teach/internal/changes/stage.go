@@ -79,7 +79,8 @@ func (r *rig) copyFacts(p process.ID, s stored) (facts []scene.Fact) {
 		return facts
 	}
 	tokens := r.calls.tokens(s.copy.Value)
-	vote := scene.Fact{Kind: scene.Accepted, Text: "accepted", Values: tokens, After: fmt.Sprint("in ", written)}
+	vote := scene.Fact{Kind: scene.Accepted, Text: "accepted", Values: tokens}
+	vote.After = fmt.Sprint("in ", written)
 	if s.saving {
 		vote.Kind, vote.Text = scene.Saving, "saving"
 	}
