@@ -48,7 +48,8 @@ func (c Course) Make(content teach.Content) (teach.Content, map[string][]byte, e
 			content.Lectures[n] = main
 			continue
 		}
-		content.Lectures[n], err = d.publish(l, files, func(file string) string { return fileOf(l.Name, file) })
+		named := func(file string) string { return fileOf(l.Name, file) }
+		content.Lectures[n], err = d.publish(l, files, named)
 		if err != nil {
 			return content, nil, err
 		}
@@ -77,7 +78,10 @@ func (d *deck) publish(
 	files[l.PDF], files[l.Handout] = slides, papers[Handout]
 	l.Papers = []teach.Paper{
 		{File: l.PDF, Title: "Slides", Text: l.Title + ", as a PDF."},
-		{File: l.Handout, Title: "Handout", Text: "The algorithm, the proof, the questions and the homework."},
+		{
+			File: l.Handout, Title: "Handout",
+			Text: "The algorithm, the proof, the questions and the homework.",
+		},
 	}
 	if !d.Students {
 		files[named(Notes)] = papers[Notes]

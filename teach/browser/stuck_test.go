@@ -53,7 +53,8 @@ func TestAPhoneOpensTheRecordTheTableAndTheRules(t *testing.T) {
 // coveredCards lists the cards that lie on each other, or leave the stage.
 const coveredCards = frames + `.then(() => ` + frames + `).then(() => {
 	const stage = document.querySelector(".stage")?.getBoundingClientRect();
-	const all = [...document.querySelectorAll(".node")].map((e) => [e.dataset.node, e.getBoundingClientRect()]);
+	const all = [...document.querySelectorAll(".node")]
+		.map((e) => [e.dataset.node, e.getBoundingClientRect()]);
 	return all.filter(([, a], n) => a.top < stage.top - 1 || a.bottom > stage.bottom + 1 ||
 		all.slice(0, n).some(([, b]) => Math.min(a.right - b.left, b.right - a.left,
 			a.bottom - b.top, b.bottom - a.top) > 1)).map(([name]) => name);
@@ -86,4 +87,22 @@ func TestNoCardCoversAnotherOnASmallPhone(t *testing.T) {
 		assert.Empty(t, eval[[]string](p, coveredCards), "%s, solved", s.Name)
 		p.picture("small-" + s.Name + "-solved")
 	}
+}
+
+// TestAStageGrowsForTallCards lets each of five processes append, which gives each card six rows or more.
+func TestAStageGrowsForTallCards(t *testing.T) {
+	p := open(t, smallPhone, site+"#run=caspaxos&n=5")
+	p.visit(eval[string](p, `(() => {
+		const ask = (request) => JSON.parse(paxonHandle(JSON.stringify(request)));
+		const answered = (fact) => /answered/.test(fact.text);
+		for (let n = 1; n <= 5; n++) {
+			ask({op: "order", text: "p" + n + " appends " + "XYZWV"[n - 1]});
+			for (let steps = 0; steps < 100; steps++) {
+				if (ask({op: "wave"}).view.stage.nodes[n - 1].facts?.some(answered)) break;
+			}
+		}
+		return ask({op: "link"}).link;
+	})()`))
+	require.Contains(t, p.text("[data-node=p5]"), "answered")
+	assert.Empty(t, eval[[]string](p, coveredCards))
 }

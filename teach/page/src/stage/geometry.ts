@@ -91,7 +91,8 @@ export function layOut(nodes: Actor[], { width, height, rem, heights, shrunk }: 
   const put = (a: Actor, x: number, y: number) =>
     layout.boxes.set(a.name, { x, y, w, h: heights[a.name] ?? h });
   if (roles.length === 1) {
-    const spanY = Math.min(room.h - h - 1.6 * em, 24 * em);
+    const rowPitch = Math.max(12 * em, ...nodes.map((a) => (heights[a.name] ?? 0) + em));
+    const spanY = Math.min(room.h - h - 1.6 * em, 2 * rowPitch);
     const spanX = Math.min(width - w - (upright ? 1.8 : 3) * em, Math.max(28 * em, across * 13 * em));
     ring(n, upright).forEach((p, i) => {
       const a = nodes[i] as Actor;
