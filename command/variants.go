@@ -49,8 +49,7 @@ follow (docs/family.md). Each row has the name by which the field knows the
 variant, such as Multi-Paxos or Disk Paxos, its grade and its costs:
 
   grade         production, experimental or for teaching: the lowest of its seasons
-                (docs/grades.md). It holds once each process has met all voters.
-                Until then, a founder on an emptied directory can lose messages.
+                (docs/grades.md)
   decision      what the leader waits for, from its proposal to the decision
   delivery      what another process waits for, from its broadcast to its delivery
                 (stable: until the application may act, if that is earlier)
