@@ -2,6 +2,24 @@ package node
 
 import "time"
 
+// The disks of a cluster are usually equal, so a burst keeps all of them busy at once. That must seldom cause
+// an election. So a process is unhealthy only once an fsync has waited maxStandstill without progress. The
+// log is written in pieces of 256 KiB, and each piece that the disk takes is progress. For a file in the page
+// cache, Linux's sync_file_range shows the pieces. An fsync that shows no progress for so long counts as a
+// hang. Such fsyncs can stop the service if each quorum needs a disk that has them.
+//
+// A leader whose disk alone is slow is replaced, and a follower with such a disk falls silent likewise:
+//
+//   - Under a heavy load it reaches maxBacklog, takes no packets, and so answers no probes (behind).
+//   - Under a light load the others decide a value that its disk has not even begun. A long fsync then stops
+//     its heartbeats, although the process stays healthy (keepsUp).
+//
+// A leader stays if its disk ends each value before the next one comes. That does no harm where the others
+// can decide without that disk. The remaining variants need a trial.
+//
+// These rules avoid elections, and loggedValues lets an election end on a slow disk. Both are needed, because
+// a leader can die during a burst.
+
 const (
 	// maxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
 	// that the loop takes no more packets. A fast disk writes about so much in a tenth of a second.

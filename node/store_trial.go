@@ -23,6 +23,20 @@ const (
 // on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of trialTime or
 // more that the others have not overtaken. A pause follows. A peer that connects in that fsync or later
 // cancels the pause.
+//
+// A follower stays on trial because cheap and vertical wait for each member. With two-votes, equal disks
+// seldom begin a trial, because a follower's fsync begins after the leader's. With the other two, the pause
+// limits the elections. Raft needs no trials, because the followers of three or more processes are a quorum.
+//
+// Trials have these limits:
+//
+//   - With two-votes, a leader whose disk is at most twice as slow as the others' gets no trial.
+//   - A leader that is replaced by a time-out gets no demerits (docs/failover.md), so it may lead again after
+//     its fsync. If the others have decided nothing by then, the trial may end, and that process leads during
+//     the pause. That can happen with "failover: timeout", and on a loaded machine.
+//   - A trial never ends while all fsyncs stay below trialTime. The trial of the only slow disk can end
+//     wrongly, for example if its process takes no packets.
+//   - On equal slow disks, a further election may follow each time that a peer connects.
 type trial struct {
 	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
 	on    bool

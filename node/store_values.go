@@ -14,6 +14,11 @@ const longValue = 4 << 10
 
 // loggedValues knows, by instance, the value of the newest record that a register has put. Neither an
 // election nor the history then writes that value again. The values share their memory with the registers.
+//
+// A new leader reads and writes each open instance, and each step stores the register's copy. On a slow disk,
+// those bytes would cause the next election. So if the log has the value already, the store writes only the
+// rounds around it, as an amendment (storage/amendment.go). The value is written again if it is short, if its
+// record is of a season's own type, or if it is in a Byzantine copy that holds two values.
 type loggedValues struct {
 	open      map[uint64][]byte // Those put since the start, until their instance is delivered.
 	openBytes int               // The sum of their lengths.

@@ -9,6 +9,19 @@ import (
 // Pace says whether a process takes part in new instances. Readiness, changes of the members and the choice
 // of a leader all go by it. A count of instances would not do: one long value can take seconds, and hundreds
 // of short ones a millisecond. So a process has some heartbeats to deliver what another one has told of.
+//
+//	pace      is ready  leads  counts for an edit, or gets a vote
+//	Abreast   yes       yes    yes
+//	Trailing  yes       no     no
+//	Behind    no        no     no
+//
+// A process judges itself for readiness and leadership, and the leader judges it for edits. Both need only
+// the heartbeats that all releases send. A process leaves the lead only to one that is fit or has another
+// leader, so it leads at any pace if no other can. A leader with cut links may reach a quorum only through a
+// process that is Behind. It gives up the lead if the others have a quorum without both.
+//
+// The views of a Byzantine variant use no pace. There, a process that was frozen or cut off may stay ready
+// for 40 heartbeats.
 type Pace uint8
 
 // The paces, from the slowest.

@@ -5,6 +5,8 @@ import "sync"
 // Crowd lets an event loop take the requests of many callers together. An answer wakes many callers, and Go
 // runs the loop right after the first one that calls again. Without a Crowd, each caller would get a batch of
 // its own. The zero Crowd is ready. The lock of the loop's queue guards it.
+//
+// A Crowd is for callers that sleep where a Gate cannot count them, as those of Submit and of the registers.
 type Crowd struct {
 	came    int // Requests since the loop has last taken them.
 	skips   int // So many of the next batches are not gathered.

@@ -12,6 +12,9 @@ import (
 // An amendment is an entry that gives a live record a new head and tail. The value stays in the record's put,
 // which is the base of the amendment. So a new promise for a value of 8 MiB takes some tens of bytes.
 //
+// An amendment names its base by file and offset. The storage joins the two, and compares no rounds. So each
+// reader gets exactly the record that was put last, also if its rounds have fallen, as Raft's terms can.
+//
 // A record has at most one live amendment, the newest. That keeps its segment in the log, as a live put does.
 // The next put of the key ends both, and so does a forget.
 

@@ -2,6 +2,12 @@ package storage
 
 import "time"
 
+// An fsync on the event loop saves two goroutine switches, but the process sends no heartbeat meanwhile. On a
+// slow disk that silence would cause an election, and the election's fsync would cause the next one. So the
+// loop does an fsync itself only while the disk is quick, and otherwise leaves it to the storage's goroutine.
+// That goroutine also takes the work that may need further fsyncs: an amendment, a new segment, and a wait
+// for the history's index. A disk that turns slow still holds the loop up once, which can cause an election.
+
 const (
 	// quickFsync is the longest fsync of a quick disk. It is far below the time-out of a heartbeat. Beside a
 	// longer fsync, the goroutine switches that ForceIfQuick saves do not matter.
