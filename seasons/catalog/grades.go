@@ -43,11 +43,12 @@ const SharedMemory = "shared memory"
 
 const (
 	fixedMembers = "its members are fixed, so a lost disk cannot be replaced"
-	fewerRuns    = "it has had far fewer runs than the default"
-	oneMachine   = "its members are fixed, and it does not survive a restart of its one machine"
+	fewerRuns    = "it has had far fewer test runs than the default"
+	oneMachine   = "its members are fixed, and all share the memory of one machine, whose restart ends " +
+		"the cluster"
 
-	unmetAuxiliary = "once emptied, it votes at each process that has never met it: check that " +
-		"directories in /v1/status lists all voters"
+	unmetAuxiliary = "if its directory is emptied, a process that has never met it still counts its votes"
+	oneDisk        = "while a failed member is out of the quorums, a decision may be on a single disk"
 )
 
 // graded gives several names one grade.
@@ -65,7 +66,7 @@ func SeasonGrades() []Graded {
 		graded(Experimental, fewerRuns,
 			"quorums", "multi", "two-votes", "first-round", "thrifty", "told", "hash", "chain"),
 		graded(Experimental, "it has not run with clocks that drift on real machines", "lease"),
-		graded(Experimental, "after a demotion, a single disk may hold a decision", "cheap"),
+		graded(Experimental, oneDisk, "cheap"),
 		graded(Experimental, "a crash of all processes loses acknowledged messages", "winter"),
 		graded(ForTeaching, "a process can never restart", "crash-stop"),
 		graded(ForTeaching, fixedMembers,
@@ -89,15 +90,18 @@ func FeatureGrades() []Graded {
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts",
 			"the units for systemd", "shared disks on ext4"),
-		graded(Experimental, unmetAuxiliary, "an auxiliary that was added before the leader had met it"),
+		graded(Experimental, unmetAuxiliary,
+			"an auxiliary of cheap that was added before the leader had met it"),
 		graded(Experimental, "only one test has run them, on NFS 4.2 of one kernel", "shared disks on NFS"),
 		graded(Experimental, "no test has run them", "shared disks on other file systems"),
 		graded(Experimental, "neither the model checker nor paxon torture runs them",
-			"terms", "versions of a state machine", "the agreed time", "joins by one address", "spares"),
+			"terms, which run a job at one process", "versions of a state machine",
+			"the time that replicas agree on", "processes that join by themselves",
+			"spares, which replace dead members"),
 		graded(Experimental, "no test installs it", "the Debian package"),
-		graded(Experimental, "no test runs them under Docker", "the image", "the Compose files"),
+		graded(Experimental, "no test runs them under Docker", "the container image", "the Compose files"),
 		graded(Experimental, "no test runs them under a kubelet", "the manifests for Kubernetes"),
-		graded(Experimental, "the program is built for it, and the tests run on Linux", "macOS"),
+		graded(Experimental, "the program is built for it, but the tests run on Linux", "macOS"),
 		graded(ForTeaching, oneMachine, SharedMemory, "package node/stream"),
 		graded(ForTeaching, "they need the season byzantine", "signed requests"),
 	)

@@ -39,6 +39,6 @@
 // stops.
 //
 // The configuration that makes a newcomer a member names its directory. A process knows a configuration
-// before it counts a quorum of it. So a newcomer that has lost its directory counts for no quorum. Founders
-// and auxiliaries lack that protection: see "The rules that protect your data" in docs/operations.md.
+// before it counts a quorum of it. So a newcomer that has lost its directory counts for no quorum. The host
+// protects founders by their charter. Auxiliaries lack that protection: see docs/grades.md.
 package members
