@@ -23,13 +23,13 @@ type student struct {
 	moves  []teach.Request
 }
 
-func (s *student) send(q teach.Request) (done bool) {
+func (s *student) send(q teach.Request) {
 	wasLost := s.Story.Lost != ""
-	done = s.try(q).Notice == ""
+	s.try(q)
 	s.moves = append(s.moves, q)
 	if s.Story.Step < s.Story.Steps {
 		require.False(s.t, s.Story.Earned || s.Story.Solved, "%+v", s.moves)
-		return done
+		return
 	}
 	address := s.do("link", "").Link
 	if _, known := s.grades[address]; !known {
@@ -40,7 +40,6 @@ func (s *student) send(q teach.Request) (done bool) {
 	if wasLost && (q.Op == "next" || q.Op == "order" && s.Event == s.Seen) {
 		require.False(s.t, s.Story.Solved, "a lost task is won: %+v", s.moves)
 	}
-	return done
 }
 
 // wander taps or navigates once.
