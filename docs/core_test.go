@@ -50,5 +50,5 @@ func TestCoreIsShort(t *testing.T) {
 		total += words
 	}
 	t.Logf("the core: %d words", total)
-	assert.LessOrEqual(t, total, 12_000, "words, as wc -w counts: move details below a page's heading Reference")
+	assert.LessOrEqual(t, total, 12_000, "words, as wc -w counts: move details below the heading Reference")
 }

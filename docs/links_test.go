@@ -25,8 +25,9 @@ func TestIndexHasEveryPage(t *testing.T) {
 	forContributors := section(t, fileText(t, "../CONTRIBUTING.md"), "Pages for contributors")
 	require.NoError(t, fs.WalkDir(os.DirFS("."), ".", func(file string, _ fs.DirEntry, err error) error {
 		isPage := path.Ext(file) == ".md" && file != "README.md"
-		listed := strings.Contains(index, "]("+file+")") || strings.Contains(forContributors, "](docs/"+file+")")
-		if isPage && !listed {
+		inIndex := strings.Contains(index, "]("+file+")")
+		inContributing := strings.Contains(forContributors, "](docs/"+file+")")
+		if isPage && !inIndex && !inContributing {
 			t.Errorf("no index links to %s: expected a row in docs/README.md or in CONTRIBUTING.md", file)
 		}
 		return err
