@@ -106,7 +106,7 @@ export function Algorithm(props: { lines: Line[]; title?: string; children?: Com
               class={`${line.running ? "running" : ""} ${line.marked ? "marked" : ""}`}
               aria-current={line.running ? "step" : undefined}
             >
-              <span class="number">{n + 1}</span>
+              <span class="number">{line.number ?? n + 1}</span>
               <span>
                 <Words text={line.text} plain />
               </span>

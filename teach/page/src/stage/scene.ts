@@ -90,6 +90,8 @@ export interface Line {
   running?: boolean;
   /** The line is new, or it is the one that a broken composition changes. */
   marked?: boolean;
+  /** Without one, a line has the number of its place. */
+  number?: number;
 }
 
 export interface Goal {
