@@ -103,7 +103,8 @@ export function showLabs() {
     <>
       <Prose
         text={
-          "In a lab you write one part of Paxos in Go. You need Go and a clone of Paxon, in which " +
+          "In a lab you write a part of Paxos in Go, break one, or build a service on the log. " +
+          "You need Go and a clone of Paxon, in which " +
           "`go install ./cmd/paxon` builds the command. A lab's folder has the task in `README.md`, and " +
           "`paxon lab check` judges your work. Labs 1, 2, 3, 5 and 10 lead to three real servers. " +
           "The term project is a whole log in any language: `paxon lab start log --language python log`."

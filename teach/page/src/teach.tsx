@@ -104,7 +104,7 @@ function Sharing() {
           <h2 id="teach-labs">Homework</h2>
           <p>
             Every story ends with a task, and the address of a solved task holds the solution. In a lab, a
-            student writes one part of Paxos in Go.
+            student writes a part of Paxos in Go, breaks one, or builds a service on the log.
           </p>
           <Button onClick={showLabs}>Labs</Button>
         </section>
