@@ -20,6 +20,7 @@ const topics: Record<string, string> = {
   parts: "The parts",
   summary: "Summary",
   pause: "Pause",
+  "cas-idea": "What CAS means",
   "cas-algorithm": "The rules of CASPaxos",
   "cas-summary": "Summary of CASPaxos",
 };
