@@ -32,18 +32,32 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 	return first, err
 }
 
-// makeRoom saves the machine and drops its history whenever the disk is nearly full. It first lets the
-// machine apply that history, because a start warns before the machine has applied any of it.
+// makeRoom saves the machine and drops its applied history whenever the disk is nearly full. A start warns
+// before the machine has applied the history that it has found, so that warning is put off. No other one is:
+// the log could use up the disk before a machine that lags has caught up.
 func (h *host) makeRoom() {
 	if h.await(h.stopped, h.opened) != nil {
 		return
 	}
-	for h.await(h.stopped, h.node.ShortOfRoom()) == nil {
+	_, found := h.node.Bounds()
+	for first := true; h.await(h.stopped, h.node.ShortOfRoom()) == nil; first = false {
 		h.node.Log().Warn("the disk is nearly full: the replica saves its state, and drops its history")
-		_, next := h.node.Bounds()
-		if h.awaitApplied(h.stopped, next-1) != nil {
-			return
+		if first {
+			h.spawn(func() { h.dropOnceApplied(found - 1) })
+		} else {
+			h.dropApplied()
 		}
-		h.node.Post(func() { h.part.Truncate(h.applier.progress.applied()) })
 	}
+}
+
+// dropOnceApplied waits until an instance is applied, and then calls dropApplied.
+func (h *host) dropOnceApplied(l register.Instance) {
+	if h.awaitApplied(h.stopped, l) == nil {
+		h.dropApplied()
+	}
+}
+
+// dropApplied asks the replica to save the machine, and to drop the history that it has applied.
+func (h *host) dropApplied() {
+	h.node.Post(func() { h.part.Truncate(h.applier.progress.applied()) })
 }

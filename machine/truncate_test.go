@@ -41,3 +41,30 @@ func TestAStartOnAFullDiskDropsTheHistoryThatItHasYetToApply(t *testing.T) {
 		c.agree(map[string]int{command: 40})
 	})
 }
+
+// The applied history fills the disk. The log would use up the rest before the machine has caught up.
+func TestAMachineThatLagsDropsTheHistoryThatItHasApplied(t *testing.T) {
+	const fast, slow = 200, 220
+	prepare := func(c *machine.Config, m *counter) {
+		if c.Node.Process != 3 {
+			return
+		}
+		c.Node.Storage.FS = smalldisk.New(c.Node.Storage.FS, "/", 10*c.Node.Storage.SegmentBytes)
+		applied := 0
+		m.before = func(machine.Command) {
+			applied++
+			if applied > fast {
+				_ = wait.For(context.Background(), 200*time.Millisecond)
+			}
+		}
+	}
+	run(t, nodetest.Config{Processes: 3}, prepare, func(c *cluster) {
+		command := strings.Repeat("x", 4<<10)
+		for i := range fast + slow {
+			c.do(c.at[1], command, i+1)
+			require.NoError(c.t, wait.For(c.ctx, 20*time.Millisecond))
+		}
+		require.NoError(c.t, c.Node(3).Err())
+		c.agree(map[string]int{command: fast + slow})
+	})
+}
