@@ -88,10 +88,12 @@ groups:
         annotations:
           summary: "{{ $labels.process }} of {{ $labels.job }} has no connection to {{ $labels.peer }}."
 
-      # A process that no longer hears a peer has an outdated view of it. That counts only if nobody hears it.
+      # A process that no longer hears a peer has an outdated view of it, and one without a leader may lag
+      # itself. Their views count only if there is no other.
       - alert: PaxonPeerLagging
         expr: >-
-          (max by (job, peer) (paxon_peer_lag_instances and paxon_peer_silence_seconds < 10)
+          (max by (job, peer) (paxon_peer_lag_instances and paxon_peer_silence_seconds < 10
+          and on (job, instance) paxon_leader > 0)
           or max by (job, peer) (paxon_peer_lag_instances)) > 10000
         for: 10m
         labels: {severity: warning}

@@ -155,9 +155,27 @@ tests:
             exp_annotations:
               summary: p1 of paxon has no connection to p2.
 
+  # p4 and p5 are cut off together. Each hears the other, which is no further behind than itself.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_leader{job="paxon", instance="a", process="p1"}', values: 1x20}
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p5"}', values: 0+4000x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="a", process="p1", peer="p5"}', values: 0+60x20}
+      - {series: 'paxon_leader{job="paxon", instance="d", process="p4"}', values: 0x20}
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="d", process="p4", peer="p5"}', values: 0x20}
+      - {series: 'paxon_peer_silence_seconds{job="paxon", instance="d", process="p4", peer="p5"}', values: 0x20}
+    alert_rule_test:
+      - alertname: PaxonPeerLagging
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, peer: p5}
+            exp_annotations:
+              summary: p5 of paxon is more than 10,000 instances behind.
+
   # The link between p2 and p3 is cut, and p1 hears both. Only p3 lags.
   - interval: 1m
     input_series:
+      - {series: 'paxon_leader{job="paxon", instance="a", process="p1"}', values: 1x20}
       - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p2"}', values: 100x20}
       - {series: 'paxon_peer_silence_seconds{job="paxon", instance="a", process="p1", peer="p2"}', values: 0x20}
       - {series: 'paxon_peer_lag_instances{job="paxon", instance="c", process="p3", peer="p2"}', values: 0+4000x20}
