@@ -22,5 +22,6 @@ func TestLabService(t *testing.T) {
 	assert.Equal(t, "100", grades["right"]["points"], grades["right"]["note"])
 	assert.Subset(t, grades["twice"], map[string]string{
 		"points": "20", "Lost requests (10)": "10", "Lost replies (15)": "0", "Bounded memory (10)": "0",
+		"note": "Failed: Lost replies.",
 	})
 }

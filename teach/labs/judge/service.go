@@ -49,10 +49,11 @@ func (e *Exam) judgeService(o Options) Result {
 			Question: f.Question, Hints: f.Hints,
 			Output: strings.Trim(f.Output+"\n\n"+ownFrames(f.Stack), "\n"),
 		},
+		Failed:  []string{stage.Name},
 		Picture: Fitted(f.Picture),
 	}
-	for _, missed := range stages[f.Stage:] {
-		r.Failed = append(r.Failed, missed.Name)
+	for _, missed := range stages[f.Stage+1:] {
+		r.Unreached = append(r.Unreached, missed.Name)
 	}
 	return r
 }

@@ -86,7 +86,7 @@ func (h *history) checkPieces(c *call) *flaw {
 				piece, often(times[piece]), often(len(asked)))
 			return contradiction(why, append(slices.Clone(asked), c)...).asks(
 				"What could have told the server that this call was executed before?",
-				"A retry is a new entry. Each server must recognise it from the log and the snapshot alone.",
+				"A retry is a new entry. Each server must recognise it from the entries that it has applied.",
 				"Number the calls of each client, and let Apply keep each client's last number and result.")
 		}
 	}
