@@ -13,7 +13,8 @@ import (
 // mostGraded is how many events a solution may have. A grader's replay has no other limit of time or memory.
 const mostGraded = 10_000
 
-// Solves returns nil if the run of a link solves the task of a story, and otherwise what it lacks.
+// Solves returns nil if the run of a link solves the task of a story, and otherwise what it lacks. As on
+// the page, the run counts as it plays now, also if the link has the hash of another.
 func (l Library) Solves(link Link, s Story) error {
 	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
 		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
@@ -25,11 +26,15 @@ func (l Library) Solves(link Link, s Story) error {
 	if err != nil {
 		return err
 	}
-	r, err := l.checked(link)
-	if err != nil {
-		return err
+	r, doubt := l.checked(link)
+	if r == nil {
+		return doubt
 	}
-	return s.Task.unsolved(scenes, r)
+	err = s.Task.unsolved(scenes, r)
+	if err != nil && doubt != nil {
+		return doubt // The run that was meant may have solved the task.
+	}
+	return err
 }
 
 // unsolved returns nil if a run solves the task, and otherwise what it lacks. The page and the grader both

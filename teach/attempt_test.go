@@ -65,6 +65,26 @@ func TestARunThatIsTooLongToGradeSolvesNothing(t *testing.T) {
 	require.Contains(t, d.Story.Lost, "more than 10000 events")
 }
 
+func TestAWrongHashChangesNoGrade(t *testing.T) {
+	s := homework().Stories[0]
+	d := atTask(t, s)
+	reopen := func() error {
+		link, err := teach.ParseLink(d.do("link", "").Link)
+		require.NoError(t, err)
+		link.Hash = "00000000"
+		reply := d.try(teach.Request{Op: "visit", Text: teach.Fragment(link)})
+		require.Contains(t, reply.Notice, "differs from the one that was shared")
+		return teach.Library{}.Solves(link, s)
+	}
+	d.orders("p2 crashes")
+	require.ErrorContains(t, reopen(), "differs from the one that was shared")
+	require.False(t, d.Story.Earned)
+
+	d.do("onward", "")
+	require.NoError(t, reopen())
+	require.True(t, d.Story.Earned)
+}
+
 func TestASolvedRunStaysInTheAddress(t *testing.T) {
 	s := homework().Stories[0]
 	d := atTask(t, s)
