@@ -108,8 +108,8 @@ func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, 
 			}
 		}
 	}
-	if student == "" {
-		return r, nil
+	if student == "" { // The note tells the goal that paxon lab goals prints for this name.
+		return judge.Lab6(judge.Options{}, labs.GoalOf(key, visible(learner)), s.schedule), nil
 	}
 	r = judge.Lab6(judge.Options{}, labs.Goal{}, s.schedule)
 	if !r.Verdict.Passed {

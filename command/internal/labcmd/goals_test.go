@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/teach/labs"
 )
 
 func goalsOf(t *testing.T, roster ...string) string {
@@ -45,6 +47,13 @@ func TestAFolderWithTheNameOfASpreadsheet(t *testing.T) {
 		r, err := s.gradeOwnGoal("key", learner, "")
 		require.NoError(t, err)
 		assert.Equal(t, want, r.Verdict.Passed, "%q", learner)
+	}
+	for _, learner := range []string{"ren\u00e9", "rene\u0301"} {
+		r, err := s.gradeOwnGoal("key", learner, "")
+		require.NoError(t, err)
+		goal := labs.GoalOf("key", learner).Task()
+		assert.Contains(t, goalsOf(t, learner), goal)
+		assert.Contains(t, r.Verdict.Text, goal, "the note tells the goal that %+q has got", learner)
 	}
 }
 
