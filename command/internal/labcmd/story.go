@@ -70,13 +70,13 @@ func (g *grading) solves(text string) error {
 }
 
 func (g *grading) replay(text string) error {
-	const mostEvents = 10_000 // The replay has no limit of time or of memory but this.
 	link, err := teach.ParseLink(text)
 	if err != nil {
 		return err
 	}
-	if events := max(link.Schedule.Events, link.At); events > mostEvents {
-		return fmt.Errorf("a run of %d events: expected at most %d", events, mostEvents)
+	err = teach.Library{}.Solves(link, *g.story)
+	if err != nil && !link.Cut && link.Story != "" && link.Story != g.story.Name {
+		return fmt.Errorf("a link of the story %.40q: expected one of %s", link.Story, g.story.Name)
 	}
-	return teach.Library{}.Solves(link, *g.story)
+	return err
 }

@@ -77,6 +77,18 @@ func TestAHomeworkOfSeveralTasks(t *testing.T) {
 	}
 }
 
+func TestANoteSaysWhatIsWrongWithALink(t *testing.T) {
+	_, _, other := linksOfTask(t, "copy-fails")
+	for link, note := range map[string]string{
+		other:                                  `a link of the story "copy-fails": expected one of no-failure`,
+		"#story=no-failure&run=paxos&at=10001": "a run of 10001 events: expected at most 10000",
+	} {
+		g, err := newGrading(storyGrade("no-failure"))
+		require.NoError(t, err)
+		assert.EqualError(t, g.solves(link), note)
+	}
+}
+
 // With one submission at a time, the first row interrupts the run before the second is begun.
 func TestAnInterruptedClassKeepsItsRows(t *testing.T) {
 	_, _, solved := linksOfTask(t, "no-failure")
