@@ -72,3 +72,14 @@ func TestEachPlanHasItsOwnFiles(t *testing.T) {
 		.map(async (a) => (await (await fetch(a.href)).text()).match(/<title>(.*)</)[1]))`)
 	require.Equal(t, []string{"Paxos in 45 minutes: handout", "Paxos in 45 minutes: notes"}, texts)
 }
+
+func TestEachPartOfAPlanHasATitle(t *testing.T) {
+	p := open(t, notebook, site+"#teach")
+	p.appears("a.part")
+	for _, title := range eval[[]string](p, `paxonContent.lectures.map((l) => l.title)`) {
+		p.tap(title)
+		parts := eval[[]string](p, `[...document.querySelectorAll("a.part")].map((a) => a.textContent)`)
+		require.NotEmpty(t, parts, title)
+		require.NotContains(t, parts, "", title)
+	}
+}
