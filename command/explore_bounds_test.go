@@ -107,3 +107,9 @@ func TestExploreDoesNotClaimProgress(t *testing.T) {
 	require.Contains(t, problems, "a search checks no progress")
 	require.NotContains(t, out, "checked: ")
 }
+
+func TestTheDefaultSenderOfExploreKnowsALeader(t *testing.T) {
+	status, out, problems := explored(t.Context(), t, "--variant=paxos", "--part=tob", "--elections=0,1")
+	require.Zero(t, status, problems)
+	require.Contains(t, out, "1 message, 1 election")
+}

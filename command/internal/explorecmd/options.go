@@ -192,9 +192,19 @@ func (o *Options) fillInBroadcast() {
 	case o.contends:
 		o.contend()
 	default:
-		o.fillInList("broadcasts", &o.Broadcasts, 1)
 		o.fillInList("elections", &o.Elections, 1)
+		o.fillInList("broadcasts", &o.Broadcasts, o.oneMessage()...)
 	}
+}
+
+// oneMessage is the broadcasts of a search with a single message. Its sender is the first process with an
+// election, because one without any knows no leader. A handed message must be of p1.
+func (o *Options) oneMessage() []int {
+	before := slices.IndexFunc(o.Elections, func(elections int) bool { return elections > 0 })
+	if before < 0 || o.Handed > 0 {
+		return []int{1}
+	}
+	return append(make([]int, before), 1)
 }
 
 // fillInEdit gives a search with an edit two founders of four processes, two proposers, and the first
