@@ -78,10 +78,11 @@ func TestAHomeworkOfSeveralTasks(t *testing.T) {
 }
 
 func TestANoteSaysWhatIsWrongWithALink(t *testing.T) {
+	const long = "#story=no-failure&run=paxos&at=10001"
 	_, _, other := linksOfTask(t, "copy-fails")
 	for link, note := range map[string]string{
-		other:                                  `a link of the story "copy-fails": expected one of no-failure`,
-		"#story=no-failure&run=paxos&at=10001": "a run of 10001 events: expected at most 10000",
+		other: `a link of the story "copy-fails": expected one of no-failure`,
+		long:  "a run of 10001 events: expected at most 10000",
 	} {
 		g, err := newGrading(storyGrade("no-failure"))
 		require.NoError(t, err)
