@@ -8,7 +8,6 @@ import (
 
 	"paxon/sim/tell"
 	"paxon/teach"
-	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 
@@ -36,7 +35,8 @@ func (c Course) Make(content teach.Content) (teach.Content, map[string][]byte, e
 	if c.Students {
 		content = withoutAnswers(content)
 	}
-	d := deck{Course: c, known: content.Stories, stills: map[string][]scene.Still{}}
+	c.Printer = c.Remembering()
+	d := deck{Course: c, known: content.Stories}
 	files := map[string][]byte{topicsFile: c.topicsScript()}
 	main, err := d.publish(*content.Lecture, files, func(file string) string { return file })
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 
 	"paxon/internal/slide"
 	"paxon/teach"
-	"paxon/teach/scene"
 )
 
 // deck collects the slides of one lecture at a time.
@@ -16,7 +15,6 @@ type deck struct {
 	Course
 	known      []teach.Story
 	pages      []page
-	stills     map[string][]scene.Still // By story. Lectures share them.
 	unnumbered bool
 }
 
@@ -92,13 +90,11 @@ func (d *deck) title(l teach.Lecture) {
 func body(size float64) slide.Style { return slide.Style{Size: size, Colour: slide.Ink} }
 
 // story adds a slide for each sentence, one for the answers of each question, and one for the task.
-func (d *deck) story(s teach.Story) (err error) {
-	if d.stills[s.Name] == nil {
-		if d.stills[s.Name], err = d.Stills(s); err != nil {
-			return err
-		}
+func (d *deck) story(s teach.Story) error {
+	stills, err := d.Stills(s)
+	if err != nil {
+		return err
 	}
-	stills := d.stills[s.Name]
 	for n, step := range s.Steps {
 		title, address := s.Title+" · "+step.Heading, d.Address(s, n+1)
 		p, below := d.begin(title, step.Text, address)

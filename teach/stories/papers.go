@@ -26,6 +26,15 @@ type Printer struct {
 	Words   tell.Words
 	// URL is the address of the page. Without one, links go to index.html beside the file.
 	URL string
+
+	drawn map[string][]scene.Still // By story. It is nil unless the printer remembers them.
+}
+
+// Remembering returns a printer that plays each story only once, for all its lectures. Its Library and Words
+// must not change, and it is for one goroutine.
+func (p Printer) Remembering() Printer {
+	p.drawn = map[string][]scene.Still{}
+	return p
 }
 
 // Address is that of a step of a story, from 1. It names the paper's words, because a page has the
@@ -41,9 +50,21 @@ func (p Printer) Address(s teach.Story, step int) string {
 	return address
 }
 
-// Stills has the picture of each step. A program's own season may have the name of a standard one. A story
-// that does not play with it is drawn with the standard seasons.
+// Stills has the picture of each step.
 func (p Printer) Stills(s teach.Story) ([]scene.Still, error) {
+	if stills, known := p.drawn[s.Name]; known {
+		return stills, nil
+	}
+	stills, err := p.play(s)
+	if err == nil && p.drawn != nil {
+		p.drawn[s.Name] = stills
+	}
+	return stills, err
+}
+
+// play draws the steps of a story. A program's own season may have the name of a standard one. A story that
+// does not play with it is drawn with the standard seasons.
+func (p Printer) play(s teach.Story) ([]scene.Still, error) {
 	stills, err := p.Library.Stills(s, p.Words)
 	if err == nil {
 		return stills, nil
