@@ -14,7 +14,7 @@ func TestClaimsAreAboutLinesThatExist(t *testing.T) {
 	judged := map[string]bool{}
 	for _, s := range []Scale{Paper, Machine} {
 		var charts []Chart
-		for _, f := range All() {
+		for _, f := range all() {
 			for _, c := range f.charts(s) {
 				m := newMeasuring(c)
 				for i := range m.values {

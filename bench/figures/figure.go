@@ -57,16 +57,16 @@ type point struct {
 	value func(model.Setting) (float64, error)
 }
 
-// UnknownError reports a name that no figure has.
-type UnknownError struct{ Name string }
+// unknownError reports a name that no figure has.
+type unknownError struct{ Name string }
 
 // Error lists what there is.
-func (e *UnknownError) Error() string {
+func (e *unknownError) Error() string {
 	return fmt.Sprintf("figure %q: expected all or one of %s", e.Name, strings.Join(Names(), ", "))
 }
 
-// All returns every figure, in the order of the paper.
-func All() []Figure {
+// all returns every figure, in the order of the paper.
+func all() []Figure {
 	return []Figure{
 		byNumber("23a", figure23a),
 		byNumber("23b", figure23b),
@@ -98,21 +98,21 @@ func (f Figure) With(processes []int) (Figure, bool) {
 // Names lists the figures.
 func Names() []string {
 	var names []string
-	for _, f := range All() {
+	for _, f := range all() {
 		names = append(names, f.Name)
 	}
 	return names
 }
 
-// ByName returns the figure of a name, or all for "all". The error is an *UnknownError.
+// ByName returns the figure of a name, or all for "all". The error is an *unknownError.
 func ByName(name string) ([]Figure, error) {
 	if name == "all" {
-		return All(), nil
+		return all(), nil
 	}
-	all := All()
+	all := all()
 	i := slices.IndexFunc(all, func(f Figure) bool { return f.Name == name })
 	if i < 0 {
-		return nil, &UnknownError{name}
+		return nil, &unknownError{name}
 	}
 	return all[i : i+1], nil
 }

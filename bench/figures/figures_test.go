@@ -26,7 +26,7 @@ func TestByName(t *testing.T) {
 	require.Len(t, one, 1)
 	require.Equal(t, "26b", one[0].Name)
 	_, err = ByName("28")
-	var unknown *UnknownError
+	var unknown *unknownError
 	require.ErrorAs(t, err, &unknown)
 	require.ErrorContains(t, err, "23a, 23b, 24, 25, 26a, 26b, 27")
 }
@@ -34,7 +34,7 @@ func TestByName(t *testing.T) {
 // TestChartsCanBeMeasured checks all that is to be measured without measuring it.
 func TestChartsCanBeMeasured(t *testing.T) {
 	names := map[string]bool{}
-	for _, f := range All() {
+	for _, f := range all() {
 		for _, s := range []Scale{Paper, Machine} {
 			for _, c := range f.charts(s) {
 				name := c.name + string(s)

@@ -39,8 +39,8 @@ type Point struct {
 	Measured  *bench.Setting `json:"measured,omitempty"`
 }
 
-// Picture draws the chart.
-func (c Chart) Picture() plot.Picture {
+// picture draws the chart.
+func (c Chart) picture() plot.Picture {
 	p := plot.Picture{Title: c.Title, Conditions: c.Conditions, X: c.X, Y: c.Y}
 	if p.Y.Label == perSecond().Label {
 		p.Y.Label = "throughput, " + p.Y.Label
@@ -117,5 +117,5 @@ func (c Chart) Draw(dir string, style plot.Style) error {
 	if dir == "" {
 		return nil
 	}
-	return style.Save(dir, c.Name, c.Picture())
+	return style.Save(dir, c.Name, c.picture())
 }

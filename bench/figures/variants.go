@@ -31,20 +31,20 @@ func (l Left) What() string {
 	return l.Variant
 }
 
-// CrowdedError reports more lines than a picture can tell apart.
-type CrowdedError struct {
+// crowdedError reports more lines than a picture can tell apart.
+type crowdedError struct {
 	Chart       string
 	Lines, Each int // Without variants, and for each of them.
 }
 
-func (e *CrowdedError) Error() string {
+func (e *crowdedError) Error() string {
 	return fmt.Sprintf("%s has %d lines, and %d more for each variant: expected up to %d variants, because "+
 		"a picture has up to %d lines", e.Chart, e.Lines, e.Each, (looks-e.Lines)/e.Each, looks)
 }
 
 // Beside returns figures that also have lines for variants of a catalog, under the conditions of fast Paxos.
 // The second result tells what the charts lack, because a variant cannot have these conditions. The error is
-// a *CrowdedError.
+// a *crowdedError.
 func Beside(
 	figures []Figure, scales []Scale, variants []seasons.Variant, of *catalog.Catalog,
 ) (with []Figure, left []Left, err error) {
@@ -132,7 +132,7 @@ func (e *extended) crowded() error {
 			each++
 		}
 	}
-	return &CrowdedError{e.name, len(e.paper), each}
+	return &crowdedError{e.name, len(e.paper), each}
 }
 
 // refuse notes a number of processes that a variant does not take, with the first reason.

@@ -97,7 +97,7 @@ func TestVariantsHavePointsWhereTheyWork(t *testing.T) {
 	require.Len(t, got.Lines, 3)
 	require.Len(t, got.Lines[2].Points, 1)
 	require.Positive(t, got.Lines[2].Points[0].Median)
-	require.NoError(t, got.Picture().Check())
+	require.NoError(t, got.picture().Check())
 }
 
 // Whatever is asked for, each line can be told from all others, or there are too many.
@@ -110,10 +110,10 @@ func TestLinesOfVariantsLookDifferent(t *testing.T) {
 	for _, e := range catalog.Variants() {
 		variants = append(variants, e.Variant)
 	}
-	for _, f := range All() {
+	for _, f := range all() {
 		for _, s := range []Scale{Paper, Machine} {
 			with, _, err := Beside([]Figure{f}, []Scale{s}, variants, nil)
-			if _, crowded := errors.AsType[*CrowdedError](err); crowded {
+			if _, crowded := errors.AsType[*crowdedError](err); crowded {
 				require.NotEqual(t, "23a", f.Name)
 				with, _, err = Beside([]Figure{f}, []Scale{s}, variants[1:2], nil)
 			}

@@ -32,9 +32,9 @@ func (b *builder) add(r row, column int) error {
 		return r.fault(column, "an empty cell", "the name of a place")
 	case !text.IsPlain(name):
 		return r.fault(column, fmt.Sprintf("%.40q", name), "the name of a place, without control characters")
-	case len(b.names) == MaxPlaces:
-		return r.fault(column, fmt.Sprintf("%.40q as place %d", name, MaxPlaces+1),
-			fmt.Sprintf("%d to %d places", MinPlaces, MaxPlaces))
+	case len(b.names) == maxPlaces:
+		return r.fault(column, fmt.Sprintf("%.40q as place %d", name, maxPlaces+1),
+			fmt.Sprintf("%d to %d places", MinPlaces, maxPlaces))
 	}
 	b.names = append(b.names, name)
 	return nil
@@ -45,7 +45,7 @@ func (b *builder) matrix(last row) (m Matrix, err error) {
 	if len(b.names) < MinPlaces {
 		return m, &Error{
 			last.line, 0, fmt.Sprintf("%d place", len(b.names)),
-			fmt.Sprintf("%d to %d places", MinPlaces, MaxPlaces),
+			fmt.Sprintf("%d to %d places", MinPlaces, maxPlaces),
 		}
 	}
 	m.Names = b.names

@@ -8,7 +8,7 @@ import (
 // Bounds of a matrix.
 const (
 	MinPlaces = 2
-	MaxPlaces = 20
+	maxPlaces = 20
 	Longest   = 10 * time.Second // Round trip.
 )
 

@@ -61,6 +61,6 @@ func (s *server) between(ctx context.Context, o order) (mean []time.Duration, er
 	if err != nil {
 		return nil, err
 	}
-	mean, err = g.Latencies(ctx, *o.Times)
+	mean, err = g.latencies(ctx, *o.Times)
 	return mean, errors.Join(err, g.Close())
 }

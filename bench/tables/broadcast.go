@@ -61,7 +61,7 @@ func openBroadcast(
 	}
 	var nodes []*node.Node
 	for i := range places.Region {
-		counters := &Counters{}
+		counters := &counters{}
 		n, err := node.Open(
 			broadcastConfig(i, &v, &options, places, at.listens[i], at.peers[i], counters))
 		if err != nil {
@@ -80,7 +80,7 @@ func openBroadcast(
 }
 
 func broadcastConfig(
-	i int, v *seasons.Variant, o *seasons.Options, places Places, listen string, peers []string, c *Counters,
+	i int, v *seasons.Variant, o *seasons.Options, places Places, listen string, peers []string, c *counters,
 ) node.Config {
 	log := logrus.New()
 	log.SetLevel(logrus.ErrorLevel)
@@ -119,12 +119,12 @@ func untilLed(ctx context.Context, nodes []*node.Node) error {
 }
 
 // roundOf reads through the log, and writes one more if nobody else has written.
-func roundOf(ctx context.Context, n *node.Node, c *Counters, key uint64) error {
-	if _, err := n.Broadcast(ctx, ReadCommand(key)); err != nil {
+func roundOf(ctx context.Context, n *node.Node, c *counters, key uint64) error {
+	if _, err := n.Broadcast(ctx, readCommand(key)); err != nil {
 		return err
 	}
 	was := c.Value(key)
-	if _, err := n.Broadcast(ctx, SetCommand(key, was, was+1)); err != nil {
+	if _, err := n.Broadcast(ctx, setCommand(key, was, was+1)); err != nil {
 		return err
 	}
 	if is := c.Value(key); is != was+1 {

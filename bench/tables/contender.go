@@ -15,7 +15,7 @@ type contender struct {
 	name        string
 	leads       bool // A process leads.
 	latencies   func(ctx context.Context, region []int, dir string) ([]time.Duration, error)
-	unavailable func(ctx context.Context, i Isolation, dir string) (time.Duration, error)
+	unavailable func(ctx context.Context, i isolation, dir string) (time.Duration, error)
 }
 
 // opened is a contender of clusters in this process.
@@ -33,14 +33,14 @@ func (r *runner) opened(
 		name: name, leads: leads,
 		latencies: func(ctx context.Context, region []int, dir string) (mean []time.Duration, err error) {
 			err = with(ctx, r.places(region, dir), func(g Group) (err error) {
-				mean, err = g.Latencies(ctx, r.Times)
+				mean, err = g.latencies(ctx, r.Times)
 				return err
 			})
 			return mean, err
 		},
-		unavailable: func(ctx context.Context, i Isolation, dir string) (longest time.Duration, err error) {
+		unavailable: func(ctx context.Context, i isolation, dir string) (longest time.Duration, err error) {
 			err = with(ctx, layoutOf(nil, 0, dir).Places(), func(g Group) (err error) {
-				longest, err = g.cluster().Unavailable(ctx, i)
+				longest, err = g.cluster().unavailable(ctx, i)
 				return err
 			})
 			return longest, err
@@ -81,7 +81,7 @@ func (r *runner) program(name string, t Timing) contender {
 			a, err := r.etcd.ask(o)
 			return a.Mean[:], err
 		},
-		unavailable: func(_ context.Context, i Isolation, dir string) (time.Duration, error) {
+		unavailable: func(_ context.Context, i isolation, dir string) (time.Duration, error) {
 			a, err := r.etcd.ask(order{Do: doIsolate, Dir: dir, Timing: &t, Isolation: &i})
 			return a.Longest, err
 		},

@@ -5,9 +5,9 @@ import (
 	"sync"
 )
 
-// Counters are the state that commands in total order change: the same at all processes. It is safe for
+// counters are the state that commands in total order change: the same at all processes. It is safe for
 // concurrent use.
-type Counters struct {
+type counters struct {
 	mu     sync.Mutex
 	values map[uint64]uint64
 }
@@ -15,19 +15,19 @@ type Counters struct {
 // A command is a key, and of a write what was there and what is to be.
 const commandParts = 3
 
-// ReadCommand returns a command that changes nothing, and only has its place in the order. Once it is
-// applied, Counters has the value that was read.
-func ReadCommand(key uint64) []byte { return binary.AppendUvarint(nil, key) }
+// readCommand returns a command that changes nothing, and only has its place in the order. Once it is
+// applied, the counters have the value that was read.
+func readCommand(key uint64) []byte { return binary.AppendUvarint(nil, key) }
 
-// SetCommand returns a command that sets a counter if it still has an expected value.
-func SetCommand(key, was, is uint64) []byte {
+// setCommand returns a command that sets a counter if it still has an expected value.
+func setCommand(key, was, is uint64) []byte {
 	b := binary.AppendUvarint(nil, key)
 	b = binary.AppendUvarint(b, was)
 	return binary.AppendUvarint(b, is)
 }
 
 // Apply applies a command.
-func (c *Counters) Apply(command []byte) {
+func (c *counters) Apply(command []byte) {
 	var parts [commandParts]uint64
 	n := 0
 	for ; n < commandParts && len(command) > 0; n++ {
@@ -52,7 +52,7 @@ func (c *Counters) Apply(command []byte) {
 }
 
 // Value returns the value of a counter, which begins at 0.
-func (c *Counters) Value(key uint64) uint64 {
+func (c *counters) Value(key uint64) uint64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.values[key]

@@ -40,7 +40,7 @@ type driver struct {
 }
 
 // Drive runs the workload of a load, with one client for each of clients. It then checks what they have
-// read: see check. The error wraps a *StaleError if a store has answered what it must not.
+// read: see check. The error wraps a *staleError if a store has answered what it must not.
 func Drive(ctx context.Context, l Load, clients []Records) (speed Speed, err error) {
 	d := &driver{
 		load: l, mix: workloadOf(l.Workload), run: rand.Uint64() | 1, begun: time.Now(),
@@ -181,11 +181,11 @@ func (c *driven) read(ctx context.Context, record uint64) error {
 	}
 	e.ended = time.Since(c.begun)
 	if len(value) != c.load.Size {
-		return &StaleError{c.key(record), fmt.Sprintf("%d bytes, expected %d", len(value), c.load.Size)}
+		return &staleError{c.key(record), fmt.Sprintf("%d bytes, expected %d", len(value), c.load.Size)}
 	}
 	if binary.BigEndian.Uint64(value) == c.run {
 		if of := binary.BigEndian.Uint64(value[16:]); of != record {
-			return &StaleError{c.key(record), "the value of " + c.key(of)}
+			return &staleError{c.key(record), "the value of " + c.key(of)}
 		}
 		e.known, e.number = true, binary.BigEndian.Uint64(value[8:])
 	}

@@ -175,7 +175,7 @@ func (r *runner) realIsolation(ctx context.Context) ([]Row, error) {
 			for column, p := range isolated() {
 				r.progress(fmt.Sprintf("isolation: %s, %s", c.name, isolatedNames()[column]))
 				err := r.in(func(dir string) error {
-					longest, err := c.unavailable(ctx, Isolation{p, r.After / 2, r.After}, dir)
+					longest, err := c.unavailable(ctx, isolation{p, r.After / 2, r.After}, dir)
 					cell := &rows[i].Cells[column]
 					cell.Values = append(cell.Values, milliseconds(longest))
 					return err

@@ -55,7 +55,7 @@ func patience(longest time.Duration) time.Duration {
 // beside each other.
 func layoutOf(regions *[Regions]int, scale float64, dir string) Layout {
 	l := Layout{Dir: dir, RoundTrip: func(a, b int) time.Duration {
-		return time.Duration(float64(RoundTrip(a, b)) * scale)
+		return time.Duration(float64(roundTrip(a, b)) * scale)
 	}}
 	if regions == nil {
 		l.Region = [Regions]int{0, 1, 2}

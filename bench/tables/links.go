@@ -8,14 +8,8 @@ type Links struct{ *links.Links }
 // NewLinks returns Links without any link.
 func NewLinks() *Links { return &Links{links.New()} }
 
-// Peers links processes that listen at some addresses. It returns, for each process, the addresses at
+// among links processes that listen at some addresses. It returns, for each process, the addresses at
 // which it reaches the others.
-func (l *Links) Peers(layout Layout, listens []string) (peers [Regions][]string, err error) {
-	all, err := l.among(layout.Places(), listens)
-	copy(peers[:], all)
-	return peers, err
-}
-
 func (l *Links) among(places Places, listens []string) (peers [][]string, err error) {
 	peers = make([][]string, len(places.Region))
 	for from := range peers {

@@ -22,9 +22,9 @@ type Cluster struct {
 	Close   func() error
 }
 
-// Latencies runs the loops of all clients, and returns the mean time of a round for each.
-func (c Cluster) Latencies(ctx context.Context, t Times) (mean [Regions]time.Duration, err error) {
-	all, err := Group{c.Links, c.Clients[:], c.Close}.Latencies(ctx, t)
+// latencies runs the loops of all clients, and returns the mean time of a round for each.
+func (c Cluster) latencies(ctx context.Context, t Times) (mean [Regions]time.Duration, err error) {
+	all, err := Group{c.Links, c.Clients[:], c.Close}.latencies(ctx, t)
 	return [Regions]time.Duration(all), err
 }
 
@@ -38,8 +38,8 @@ type Group struct {
 // cluster is a group of three.
 func (g Group) cluster() Cluster { return Cluster{g.Links, [Regions]Client(g.Clients), g.Close} }
 
-// Latencies runs the loops of all clients, and returns the mean time of a round for each.
-func (g Group) Latencies(ctx context.Context, t Times) (mean []time.Duration, err error) {
+// latencies runs the loops of all clients, and returns the mean time of a round for each.
+func (g Group) latencies(ctx context.Context, t Times) (mean []time.Duration, err error) {
 	var group sync.WaitGroup
 	mean = make([]time.Duration, len(g.Clients))
 	failed := make([]error, len(g.Clients))
@@ -85,8 +85,8 @@ func meanOf(ctx context.Context, client Client, t Times) (time.Duration, error) 
 	return time.Since(begun) / rounds, nil
 }
 
-// Isolation says which process of a cluster is isolated, and for how long.
-type Isolation struct {
+// isolation says which process of a cluster is isolated, and for how long.
+type isolation struct {
 	Process int           // By ID − 1, or −1 for none.
 	Before  time.Duration // How long the loops run until then.
 	After   time.Duration // How long they go on at least.
@@ -119,9 +119,9 @@ func (w *waits) note() {
 	w.last = now
 }
 
-// Unavailable isolates a process. It returns the longest time that a client at another process waited for
+// unavailable isolates a process. It returns the longest time that a client at another process waited for
 // a round of its loop from then on.
-func (c Cluster) Unavailable(ctx context.Context, i Isolation) (time.Duration, error) {
+func (c Cluster) unavailable(ctx context.Context, i isolation) (time.Duration, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	var group sync.WaitGroup

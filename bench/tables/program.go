@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// Peer is another system with three members. A program of its own runs it: see Program.
+// Peer is another system with three members. A program of its own runs it: see type program.
 type Peer interface {
 	// Open opens a cluster that the first member leads.
 	Open(ctx context.Context, l Layout, t Timing) (Cluster, error)
@@ -64,7 +64,7 @@ type order struct {
 	Between    *between      `json:"between,omitempty"` // Instead of Region and Scale.
 	Timing     *Timing       `json:"timing,omitempty"`
 	Times      *Times        `json:"times,omitempty"`
-	Isolation  *Isolation    `json:"isolation,omitempty"`
+	Isolation  *isolation    `json:"isolation,omitempty"`
 	Keys, Size int           `json:",omitempty"`
 	Load       *Load         `json:"load,omitempty"`
 }
@@ -134,13 +134,13 @@ func (s *server) carryOut(ctx context.Context, o order) (a reply, err error) {
 		return a, err
 	case o.Do == doLatencies && o.Region != nil && o.Timing != nil && o.Times != nil:
 		err = s.with(ctx, o, func(c Cluster) (err error) {
-			a.Mean, err = c.Latencies(ctx, *o.Times)
+			a.Mean, err = c.latencies(ctx, *o.Times)
 			return err
 		})
 		return a, err
 	case o.Do == doIsolate && o.Timing != nil && o.Isolation != nil:
 		err = s.with(ctx, o, func(c Cluster) (err error) {
-			a.Longest, err = c.Unavailable(ctx, *o.Isolation)
+			a.Longest, err = c.unavailable(ctx, *o.Isolation)
 			return err
 		})
 		return a, err
@@ -170,15 +170,15 @@ func (s *server) with(ctx context.Context, o order, do func(Cluster) error) erro
 	return errors.Join(do(c), c.Close())
 }
 
-// Program is a running program with a peer, which carries out commands.
-type Program struct {
+// program is a running program with a peer, which carries out commands.
+type program struct {
 	command *exec.Cmd
 	orders  io.WriteCloser
 	answers *bufio.Reader
 }
 
 // startProgram starts one.
-func startProgram(ctx context.Context, path string) (*Program, error) {
+func startProgram(ctx context.Context, path string) (*program, error) {
 	c := exec.CommandContext(ctx, path)
 	c.Stderr = os.Stderr
 	orders, err := c.StdinPipe()
@@ -193,11 +193,11 @@ func startProgram(ctx context.Context, path string) (*Program, error) {
 		return nil, fmt.Errorf("%w: expected the program of bench/etcd, which go build -C bench/etcd "+
 			"-o FILE makes", err)
 	}
-	return &Program{c, orders, bufio.NewReader(answers)}, nil
+	return &program{c, orders, bufio.NewReader(answers)}, nil
 }
 
 // ask gives an order, and waits until it is carried out.
-func (p *Program) ask(o order) (a reply, err error) {
+func (p *program) ask(o order) (a reply, err error) {
 	line, err := json.Marshal(o)
 	if err != nil {
 		return a, err
@@ -219,6 +219,6 @@ func (p *Program) ask(o order) (a reply, err error) {
 }
 
 // close has the program end.
-func (p *Program) close() error {
+func (p *program) close() error {
 	return errors.Join(p.orders.Close(), p.command.Wait())
 }

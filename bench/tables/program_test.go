@@ -48,8 +48,8 @@ func TestServe(t *testing.T) {
 	orders, answers := served(t, fake{})
 	for _, o := range []order{
 		{Do: doLatencies, Region: &[Regions]int{1, 2, 0}, Timing: &Timing{}, Times: &Times{}, Scale: 1},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &Isolation{Process: -1}},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &Isolation{Process: 2}},
+		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{Process: -1}},
+		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{Process: 2}},
 		{Do: doOpen},
 		{Do: doFill, Keys: 10},
 		{Do: doLoad, Load: &Load{Clients: 7}},
@@ -69,7 +69,7 @@ func TestServeFailures(t *testing.T) {
 	orders, answers := served(t, fake{errors.New("no luck")})
 	for _, o := range []order{
 		{Do: doLatencies, Region: &[Regions]int{}, Timing: &Timing{}, Times: &Times{}},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &Isolation{After: time.Hour}},
+		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{After: time.Hour}},
 		{Do: doOpen},
 	} {
 		require.NoError(t, orders.Encode(o))

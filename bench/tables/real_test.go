@@ -34,7 +34,7 @@ func TestRealIsolation(t *testing.T) {
 			require.NoError(t, err)
 			c := g.cluster()
 			for _, p := range isolated() {
-				longest, err := c.Unavailable(t.Context(), Isolation{Process: p, After: time.Millisecond})
+				longest, err := c.unavailable(t.Context(), isolation{Process: p, After: time.Millisecond})
 				require.NoError(t, err)
 				require.Positive(t, longest)
 			}

@@ -23,25 +23,25 @@ import (
 	"paxon/internal/wait"
 )
 
-// MissingError reports that a program is missing that a table needs.
-type MissingError struct {
+// missingError reports that a program is missing that a table needs.
+type missingError struct {
 	Program string
 	Err     error
 }
 
-func (e *MissingError) Error() string {
+func (e *missingError) Error() string {
 	return fmt.Sprintf("%s is not installed (%v): expected it in PATH; on Debian it comes with "+
 		"apt-get install redis-tools redis-server", e.Program, e.Err)
 }
 
 // Unwrap returns the cause.
-func (e *MissingError) Unwrap() error { return e.Err }
+func (e *missingError) Unwrap() error { return e.Err }
 
 // find finds a program.
 func find(program string) (string, error) {
 	path, err := exec.LookPath(program)
 	if err != nil {
-		return "", &MissingError{program, err}
+		return "", &missingError{program, err}
 	}
 	return path, nil
 }
@@ -202,10 +202,10 @@ func operation(l Load) string {
 	return "get"
 }
 
-// BenchmarkError reports an unexpected output of redis-benchmark.
-type BenchmarkError struct{ Came, Expected string }
+// benchmarkError reports an unexpected output of redis-benchmark.
+type benchmarkError struct{ Came, Expected string }
 
-func (e *BenchmarkError) Error() string {
+func (e *benchmarkError) Error() string {
 	return fmt.Sprintf("redis-benchmark printed %.200q: expected %s", e.Came, e.Expected)
 }
 
@@ -215,28 +215,28 @@ func parseBenchmark(r io.Reader, test string) (s Speed, err error) {
 	in.FieldsPerRecord = -1 // There may be warnings before.
 	lines, err := in.ReadAll()
 	if err != nil {
-		return s, &BenchmarkError{err.Error(), "CSV"}
+		return s, &benchmarkError{err.Error(), "CSV"}
 	}
 	header := slices.IndexFunc(lines, func(line []string) bool { return slices.Contains(line, "rps") })
 	if header < 0 {
-		return s, &BenchmarkError{fmt.Sprint(lines), "a line with rps, as versions from 6.2 on have"}
+		return s, &benchmarkError{fmt.Sprint(lines), "a line with rps, as versions from 6.2 on have"}
 	}
 	row := slices.IndexFunc(lines, func(line []string) bool {
 		name, _, _ := strings.Cut(line[0], " ") // As in "MSET (10 keys)".
 		return strings.EqualFold(name, test)
 	})
 	if row < 0 {
-		return s, &BenchmarkError{fmt.Sprint(lines), "a line for " + test}
+		return s, &benchmarkError{fmt.Sprint(lines), "a line for " + test}
 	}
 	for name, to := range map[string]*float64{
 		"rps": &s.PerSecond, "p50_latency_ms": &s.P50, "p99_latency_ms": &s.P99,
 	} {
 		column := slices.Index(lines[header], name)
 		if column < 0 || column >= len(lines[row]) {
-			return s, &BenchmarkError{fmt.Sprint(lines[header]), "a column " + name}
+			return s, &benchmarkError{fmt.Sprint(lines[header]), "a column " + name}
 		}
 		if *to, err = strconv.ParseFloat(lines[row][column], 64); err != nil {
-			return s, &BenchmarkError{lines[row][column], "a number for " + name}
+			return s, &benchmarkError{lines[row][column], "a number for " + name}
 		}
 	}
 	return s, nil

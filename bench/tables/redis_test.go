@@ -36,7 +36,7 @@ func TestParseBenchmarkMistakes(t *testing.T) {
 		strings.Replace(printed, "1923.08", "fast", 1): `"fast": expected a number for rps`,
 	} {
 		_, err := parseBenchmark(strings.NewReader(out), "set")
-		var wrong *BenchmarkError
+		var wrong *benchmarkError
 		require.ErrorAs(t, err, &wrong, out)
 		require.ErrorContains(t, err, want)
 	}
@@ -45,7 +45,7 @@ func TestParseBenchmarkMistakes(t *testing.T) {
 func TestMissingProgram(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	err := Run(t.Context(), Config{Tables: []string{"kv"}}, nil)
-	var missing *MissingError
+	var missing *missingError
 	require.ErrorAs(t, err, &missing)
 	require.ErrorContains(t, err, "apt-get install redis-tools redis-server")
 }

@@ -108,7 +108,7 @@ func (r *runner) begin(ctx context.Context, v *rival, dir string) error {
 }
 
 // remoteStore is the one that a program has open.
-type remoteStore struct{ program *Program }
+type remoteStore struct{ program *program }
 
 // Fill implements Store.
 func (s remoteStore) Fill(_ context.Context, keys, size int) error {

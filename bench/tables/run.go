@@ -23,7 +23,7 @@ import (
 
 // Config says what Run measures, and how.
 type Config struct {
-	Tables []string // Some of Names.
+	Tables []string // Some names of tables.
 	// Scale is the length of real links' round trips, as a share of the paper's.
 	Scale float64
 	// RoundTrips are those of the tables wan and regions. Without places each table has its own. Scale
@@ -64,45 +64,45 @@ type Config struct {
 	Progress func(next string)
 }
 
-// Names lists the tables.
-func Names() []string {
+// names lists the tables.
+func names() []string {
 	return []string{
 		"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable, MemoryTable, apiTable,
 		SeasonsTable,
 	}
 }
 
-// UnknownError reports a name that no table has.
-type UnknownError struct{ Name string }
+// unknownError reports a name that no table has.
+type unknownError struct{ Name string }
 
 // Error lists what there is.
-func (e *UnknownError) Error() string {
-	return fmt.Sprintf("table %q: expected all or one of %s", e.Name, strings.Join(Names(), ", "))
+func (e *unknownError) Error() string {
+	return fmt.Sprintf("table %q: expected all or one of %s", e.Name, strings.Join(names(), ", "))
 }
 
-// ByName returns the table of a name, or all for "all". The error is an *UnknownError.
+// ByName returns the table of a name, or all for "all". The error is an *unknownError.
 func ByName(name string) ([]string, error) {
 	if name == "all" {
-		return Names(), nil
+		return names(), nil
 	}
-	if !slices.Contains(Names(), name) {
-		return nil, &UnknownError{name}
+	if !slices.Contains(names(), name) {
+		return nil, &unknownError{name}
 	}
 	return []string{name}, nil
 }
 
 // Bounds of the configuration.
 const (
-	MaxClients = 10_000
-	MaxSize    = 1 << 20
+	maxClients = 10_000
+	maxSize    = 1 << 20
 	maxKeys    = 1_000_000_000
 )
 
 // Check returns an error if a setting is invalid.
 func (c Config) Check() error {
 	for _, n := range c.Clients {
-		if n < 1 || n > MaxClients {
-			return fmt.Errorf("clients %d: expected 1 to %d", n, MaxClients)
+		if n < 1 || n > maxClients {
+			return fmt.Errorf("clients %d: expected 1 to %d", n, maxClients)
 		}
 	}
 	switch {
@@ -119,8 +119,8 @@ func (c Config) Check() error {
 		return errors.New("clients: none given, expected at least one number")
 	case c.Keys < 1 || c.Keys > maxKeys:
 		return fmt.Errorf("keys %d: expected 1 to %d", c.Keys, maxKeys)
-	case c.Size < 1 || c.Size > MaxSize:
-		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, MaxSize)
+	case c.Size < 1 || c.Size > maxSize:
+		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, maxSize)
 	}
 	for _, name := range []string{byzantineTable, MemoryTable, apiTable, SeasonsTable} {
 		if c.Size < bench.MinSize && slices.Contains(c.Tables, name) {
@@ -186,7 +186,7 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 
 type runner struct {
 	Config
-	etcd   *Program   // nil if there is none.
+	etcd   *program   // nil if there is none.
 	host   bench.Host // Before the first table.
 	failed error      // Of measurements after which their table went on.
 }

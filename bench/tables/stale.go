@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// StaleError reports a value that a linearizable store cannot have answered.
-type StaleError struct{ Key, Came string }
+// staleError reports a value that a linearizable store cannot have answered.
+type staleError struct{ Key, Came string }
 
-func (e *StaleError) Error() string {
+func (e *staleError) Error() string {
 	return fmt.Sprintf("a read of %s returned %s: a linearizable store does not", e.Key, e.Came)
 }
 
@@ -34,7 +34,7 @@ func check(run uint64, clients []driven) error {
 	}
 	for record, events := range records {
 		if came := checkRecord(events); came != "" {
-			return fmt.Errorf("run %x: %w", run, &StaleError{KeyOf(record), came})
+			return fmt.Errorf("run %x: %w", run, &staleError{KeyOf(record), came})
 		}
 	}
 	return nil

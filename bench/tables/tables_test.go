@@ -57,7 +57,7 @@ func TestFirstWindow(t *testing.T) {
 	require.NoError(t, err)
 	d := paperDistances()
 	region, o := d.placed(leader), wanBroadcast(d.Longest())
-	s := newBroadcast(v, path{RoundTrip, region}, o)
+	s := newBroadcast(v, path{roundTrip, region}, o)
 	s.run(settling)
 	window := register.Instance(o.Limits.Window)
 	took := map[process.ID]map[register.Instance]time.Duration{}
@@ -67,7 +67,7 @@ func TestFirstWindow(t *testing.T) {
 		var next func()
 		next = func() {
 			begun := s.world.Now()
-			at.Broadcast(ReadCommand(uint64(p)), func(o tob.Outcome) {
+			at.Broadcast(readCommand(uint64(p)), func(o tob.Outcome) {
 				took[p][o.Position.Instance] = s.world.Now() - begun
 				next()
 			})
@@ -101,20 +101,20 @@ func TestWarm(t *testing.T) {
 			return nil
 		}
 	}
-	_, err := c.Latencies(t.Context(), Times{})
+	_, err := c.latencies(t.Context(), Times{})
 	require.NoError(t, err)
 	require.Equal(t, [Regions]int{unscored + 2, unscored + 2, unscored + 2}, rounds)
 }
 
 func TestByName(t *testing.T) {
-	for _, name := range Names() {
+	for _, name := range names() {
 		got, err := ByName(name)
 		require.NoError(t, err)
 		require.Equal(t, []string{name}, got)
 	}
 	got, err := ByName("all")
 	require.NoError(t, err)
-	require.Equal(t, Names(), got)
+	require.Equal(t, names(), got)
 	_, err = ByName("lan")
 	require.EqualError(t, err,
 		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory, `+
@@ -167,12 +167,12 @@ func TestOutput(t *testing.T) {
 
 // A command that does not fit, or is none, changes nothing.
 func TestCounters(t *testing.T) {
-	var c Counters
-	c.Apply(SetCommand(1, 0, 5))
-	c.Apply(SetCommand(1, 0, 6))
-	c.Apply(ReadCommand(1))
+	var c counters
+	c.Apply(setCommand(1, 0, 5))
+	c.Apply(setCommand(1, 0, 6))
+	c.Apply(readCommand(1))
 	c.Apply([]byte{0x80})
-	c.Apply(SetCommand(2, 3, 4))
+	c.Apply(setCommand(2, 3, 4))
 	require.EqualValues(t, 5, c.Value(1))
 	require.Zero(t, c.Value(2))
 }

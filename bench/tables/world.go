@@ -127,7 +127,7 @@ func (e *statusError) Error() string {
 func newBroadcast(v seasons.Variant, p path, o seasons.Options) *simulation {
 	w := sim.NewWorld(len(p.region), p)
 	s := &simulation{world: w}
-	replicas := make([]Counters, len(p.region))
+	replicas := make([]counters, len(p.region))
 	w.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()
 		r := &replicas[offer.Net.Self()-1]
@@ -153,7 +153,7 @@ func newBroadcast(v seasons.Variant, p path, o seasons.Options) *simulation {
 }
 
 // twoBroadcasts reads through the log, and writes one more if nobody else has written.
-func twoBroadcasts(at *tob.TOB, r *Counters, key uint64, done func(error)) {
+func twoBroadcasts(at *tob.TOB, r *counters, key uint64, done func(error)) {
 	broadcast := func(payload []byte, then func()) {
 		o := at.Broadcast(payload, func(o tob.Outcome) {
 			if o.Status != tob.Delivered {
@@ -166,9 +166,9 @@ func twoBroadcasts(at *tob.TOB, r *Counters, key uint64, done func(error)) {
 			done(&statusError{"a broadcast", int(o.Status)})
 		}
 	}
-	broadcast(ReadCommand(key), func() {
+	broadcast(readCommand(key), func() {
 		was := r.Value(key)
-		broadcast(SetCommand(key, was, was+1), func() {
+		broadcast(setCommand(key, was, was+1), func() {
 			if r.Value(key) != was+1 {
 				done(&statusError{"a write", 0})
 				return

@@ -123,7 +123,7 @@ func TestDriveStale(t *testing.T) {
 		},
 	} {
 		_, err := drive(t, "a", spoil)
-		var stale *StaleError
+		var stale *staleError
 		require.ErrorAs(t, err, &stale, want)
 		require.ErrorContains(t, err, want)
 	}

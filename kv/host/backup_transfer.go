@@ -60,7 +60,7 @@ func (b *backups) commands(base context.Context, running *sync.WaitGroup) []redi
 					return []string{"end"}, nil
 				})
 			}
-			return nil, &UsageError{"other arguments", "BEGIN, NEXT NAME or END NAME"}
+			return nil, &usageError{"other arguments", "BEGIN, NEXT NAME or END NAME"}
 		},
 	}}
 }

@@ -15,10 +15,10 @@ import (
 	"paxon/process"
 )
 
-// UsageError reports wrong arguments of PAXON.MEMBERS.
-type UsageError struct{ Came, Expected string }
+// usageError reports wrong arguments of PAXON.MEMBERS.
+type usageError struct{ Came, Expected string }
 
-func (e *UsageError) Error() string { return e.Came + ": expected " + e.Expected }
+func (e *usageError) Error() string { return e.Came + ": expected " + e.Expected }
 
 const membersUsage = "LIST, ADD ID HOST:PORT, REMOVE ID, REPLACE OLD NEW HOST:PORT, " +
 	"ADD-PROPOSER ID HOST:PORT, REMOVE-PROPOSER ID, or CANCEL"
@@ -26,7 +26,7 @@ const membersUsage = "LIST, ADD ID HOST:PORT, REMOVE ID, REPLACE OLD NEW HOST:PO
 // members carries out PAXON.MEMBERS.
 func (p *Process) members(ctx context.Context, args []string) ([]string, error) {
 	if len(args) == 0 {
-		return nil, &UsageError{"nothing", membersUsage}
+		return nil, &usageError{"nothing", membersUsage}
 	}
 	if strings.EqualFold(args[0], "LIST") && len(args) == 1 {
 		status, err := p.Status(ctx)
@@ -45,7 +45,7 @@ func (p *Process) members(ctx context.Context, args []string) ([]string, error) 
 			return nil, err
 		}
 		if onlyProposes(c, e.Remove[0]) {
-			return nil, &UsageError{
+			return nil, &usageError{
 				"process " + args[1] + ", which has no copies to replace",
 				"ADD-PROPOSER " + args[2] + " " + args[3] + ", and REMOVE " + args[1],
 			}
@@ -58,7 +58,7 @@ func (p *Process) members(ctx context.Context, args []string) ([]string, error) 
 			fmt.Sprintf("epoch %d", c.Epoch), "target " + ids(c.Target), "proposers " + ids(c.Proposers),
 		}, nil
 	case ctx.Err() != nil && !errors.Is(err, node.ErrReconfiguring): // The change continues.
-		return nil, &UnfinishedError{Command: strings.Join(args, " "), Err: err}
+		return nil, &unfinishedError{Command: strings.Join(args, " "), Err: err}
 	}
 	return nil, err
 }
@@ -88,7 +88,7 @@ func parseEdit(args []string, self process.ID) (e node.Edit, err error) {
 	case action == "CANCEL" && len(args) == 1:
 		e.Cancel = true
 	default:
-		err = &UsageError{strings.Join(args, " "), membersUsage}
+		err = &usageError{strings.Join(args, " "), membersUsage}
 	}
 	return e, err
 }
@@ -98,20 +98,20 @@ func onlyProposes(c caspaxos.Configuration, id process.ID) bool {
 	return part(c, id) == "proposer" && !slices.Contains(c.Target, id)
 }
 
-// UnfinishedError reports that a change of the membership has begun, and was not in force when the time
+// unfinishedError reports that a change of the membership has begun, and was not in force when the time
 // for the command ended.
-type UnfinishedError struct {
+type unfinishedError struct {
 	Command string
 	Err     error
 }
 
-func (e *UnfinishedError) Error() string {
+func (e *unfinishedError) Error() string {
 	return fmt.Sprintf("%s goes on: %v: expected a majority of the acceptors to be up: ask again to wait "+
 		"for it", e.Command, e.Err)
 }
 
 // Unwrap returns the error that ended the wait.
-func (e *UnfinishedError) Unwrap() error { return e.Err }
+func (e *unfinishedError) Unwrap() error { return e.Err }
 
 // listed returns the answer to LIST: "epoch N", "target IDS", and a line for each process. The line has the
 // process's part, id and address, and its state: here, connected, silent or unreachable.
@@ -182,7 +182,7 @@ func ids(of []process.ID) string {
 func parseID(s string) (process.ID, error) {
 	id, err := strconv.ParseUint(s, 10, 32)
 	if err != nil || id == 0 || id > node.MaxID {
-		return 0, &UsageError{
+		return 0, &usageError{
 			fmt.Sprintf("process %q", s), fmt.Sprintf("a number from 1 to %d", node.MaxID),
 		}
 	}
@@ -200,7 +200,7 @@ func place(id, address string) (map[process.ID]string, []process.ID, error) {
 func another(id string, self process.ID) ([]process.ID, error) {
 	removed, err := parseID(id)
 	if err == nil && removed == self {
-		err = &UsageError{
+		err = &usageError{
 			fmt.Sprintf("process %d, which is asked itself", removed), "that one that stays is asked",
 		}
 	}

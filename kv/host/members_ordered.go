@@ -21,7 +21,7 @@ type orderedMembers struct{ node *node.Node }
 
 func (m orderedMembers) run(ctx context.Context, args []string) ([]string, error) {
 	if len(args) == 0 {
-		return nil, &UsageError{"nothing", membersUsage}
+		return nil, &usageError{"nothing", membersUsage}
 	}
 	s, err := m.node.Status(ctx)
 	if err != nil {
@@ -43,7 +43,7 @@ func (m orderedMembers) run(ctx context.Context, args []string) ([]string, error
 		serving := slices.Sorted(slices.Values(slices.Concat(c.Goal(), c.Learners)))
 		return append(progress(c), "proposers "+ids(slices.Compact(serving))), nil
 	case ctx.Err() != nil:
-		return nil, &UnfinishedError{Command: strings.Join(args, " "), Err: err}
+		return nil, &unfinishedError{Command: strings.Join(args, " "), Err: err}
 	}
 	return nil, err
 }
@@ -52,7 +52,7 @@ func (m orderedMembers) run(ctx context.Context, args []string) ([]string, error
 func withLearners(e node.Edit, c tob.Configuration) (node.Edit, error) {
 	isMember := func(p process.ID) bool { return slices.Contains(c.Goal(), p) }
 	if i := slices.IndexFunc(e.Abstain, isMember); i >= 0 {
-		return e, &UsageError{
+		return e, &usageError{
 			fmt.Sprintf("process %d, a member of the engine ordered, which must serve clients", e.Abstain[i]),
 			fmt.Sprintf("REMOVE %d", e.Abstain[i]),
 		}

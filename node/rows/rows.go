@@ -23,12 +23,12 @@ const (
 // Bounds of a ring. Its size is a multiple of MinRing.
 const (
 	MinRing = 4 << 10
-	MaxRing = 1 << 30
+	maxRing = 1 << 30
 )
 
 // Layout is that of a table whose rings have so many bytes each.
 func Layout(cluster string, processes []process.ID, ring int) (memory.Layout, error) {
-	if ring < MinRing || ring > MaxRing || ring%MinRing != 0 {
+	if ring < MinRing || ring > maxRing || ring%MinRing != 0 {
 		return memory.Layout{}, fmt.Errorf("rings of %d bytes: expected a multiple of 4 KiB, up to 1 GiB",
 			ring)
 	}
@@ -40,7 +40,7 @@ func Layout(cluster string, processes []process.ID, ring int) (memory.Layout, er
 
 // RingOf is the size of each ring in the largest table that fits into a segment. It is 0 if none does.
 func RingOf(size uint64, processes int) int {
-	return int(min(max(size/uint64(processes), ringAt)-ringAt, MaxRing)) / MinRing * MinRing
+	return int(min(max(size/uint64(processes), ringAt)-ringAt, maxRing)) / MinRing * MinRing
 }
 
 // Rows implements process.Rows. One goroutine at a time may call those methods. All others are safe for

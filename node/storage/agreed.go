@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// AgreedVersion is the version of agreed.json. A build refuses a file of another one.
-const AgreedVersion = 1
+// agreedVersion is the version of agreed.json. A build refuses a file of another one.
+const agreedVersion = 1
 
 // The names of facts in agreed.json.
 const (
@@ -107,15 +107,15 @@ func (s *Storage) Preorder() error {
 
 // readAgreed reads agreed.json. Directories of older builds do not have it.
 func (s *Storage) readAgreed() (agreedFile, error) {
-	f := agreedFile{Format: AgreedVersion}
+	f := agreedFile{Format: agreedVersion}
 	switch err := readSummed(s.fs, s.path(agreedName), &f, &f.Checksum); {
 	case errors.Is(err, os.ErrNotExist):
 	case err != nil:
 		return f, withRemedy(err, agreedRemedy)
-	case f.Format != AgreedVersion:
+	case f.Format != agreedVersion:
 		return f, &IdentityError{
 			Dir: s.dir, Field: "format of " + agreedName,
-			Found: fmt.Sprint(f.Format), Wanted: fmt.Sprint(AgreedVersion),
+			Found: fmt.Sprint(f.Format), Wanted: fmt.Sprint(agreedVersion),
 		}
 	}
 	return f, nil

@@ -60,7 +60,7 @@ func TestAgreedOfALaterBuild(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
 	path := s.path(agreedName)
-	later := agreedFile{Format: AgreedVersion, Agreed: map[string]string{"members": "p1", "votes": "2, 1, 1"}}
+	later := agreedFile{Format: agreedVersion, Agreed: map[string]string{"members": "p1", "votes": "2, 1, 1"}}
 	require.NoError(t, writeSummed(fs, path, &later, &later.Checksum))
 	s, err = Open(testDir, agreeing("p1", "window=2"), testOptions(fs))
 	require.NoError(t, err)
@@ -69,11 +69,11 @@ func TestAgreedOfALaterBuild(t *testing.T) {
 	require.NoError(t, readSummed(fs, path, &f, &f.Checksum))
 	require.Equal(t, map[string]string{"members": "p1", "limits": "window=2", "votes": "2, 1, 1"}, f.Agreed)
 
-	newer := map[string]any{"format": AgreedVersion + 1, "members": []int{1, 2}, "checksum": ""}
+	newer := map[string]any{"format": agreedVersion + 1, "members": []int{1, 2}, "checksum": ""}
 	newer["checksum"] = checksum(newer)
 	require.NoError(t, writeJSON(fs, path, newer))
 	_, err = Open(testDir, agreeing("p1", "window=2"), testOptions(fs))
-	require.ErrorContains(t, err, fmt.Sprintf("format of agreed.json %d", AgreedVersion+1))
+	require.ErrorContains(t, err, fmt.Sprintf("format of agreed.json %d", agreedVersion+1))
 }
 
 // TestAgreedIsChecked changes a byte of the file.

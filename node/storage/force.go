@@ -157,7 +157,8 @@ func (f *forcer) forceInline(maintainInline func() bool) (forced bool, err error
 	return true, err
 }
 
-// nextIsShort is Storage.NextForceIsShort.
+// nextIsShort reports whether ForceNow would force, write little, and stay in the active segment. A new
+// segment may have to wait for many MiB of zeros.
 func (f *forcer) nextIsShort() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -9,8 +9,8 @@ import (
 	"paxon/process"
 )
 
-// JoinVersion is the version of join.json.
-const JoinVersion = 1
+// joinVersion is the version of join.json.
+const joinVersion = 1
 
 const joinName = "join.json"
 
@@ -66,7 +66,7 @@ func MakeJoin(dir string, opts Options, ask func(claim string) (Join, error)) (j
 	}
 	j, err = s.readJoin("empty the directory, on which no process has started, and join again")
 	if errors.Is(err, fs.ErrNotExist) {
-		j = Join{Format: JoinVersion, Claim: rand.Text()}
+		j = Join{Format: joinVersion, Claim: rand.Text()}
 		err = writeSummed(s.fs, s.path(joinName), &j, &j.Checksum)
 	}
 	if err != nil {
@@ -76,7 +76,7 @@ func MakeJoin(dir string, opts Options, ask func(claim string) (Join, error)) (j
 	if j, err = ask(claim); err != nil {
 		return Join{}, err
 	}
-	j.Format, j.Claim = JoinVersion, claim
+	j.Format, j.Claim = joinVersion, claim
 	err = writeSummed(s.fs, s.path(joinName), &j, &j.Checksum)
 	return j, explainAccess(dir, err)
 }
@@ -86,10 +86,10 @@ func (s *Storage) readJoin(remedy string) (j Join, err error) {
 	if err := readSummed(s.fs, s.path(joinName), &j, &j.Checksum); err != nil {
 		return Join{}, withRemedy(err, remedy)
 	}
-	if j.Format != JoinVersion {
+	if j.Format != joinVersion {
 		return Join{}, &IdentityError{
 			Dir: s.dir, Field: "format of " + joinName,
-			Found: strconv.Itoa(j.Format), Wanted: strconv.Itoa(JoinVersion),
+			Found: strconv.Itoa(j.Format), Wanted: strconv.Itoa(joinVersion),
 		}
 	}
 	return j, nil

@@ -79,8 +79,8 @@ func TestAForceIntoANewSegmentIsNotShort(t *testing.T) {
 	s := openTest(t, vfs.NewMem())
 	half := make([]byte, s.forcer.log.size/2)
 	s.Put(1, 1, half)
-	require.True(t, s.NextForceIsShort())
+	require.True(t, s.log().nextIsShort())
 	s.Put(1, 2, half)
-	require.False(t, s.NextForceIsShort())
+	require.False(t, s.log().nextIsShort())
 	require.NoError(t, s.Close())
 }

@@ -36,8 +36,8 @@ func (p *probation) note(took time.Duration) {
 func (p *probation) over() bool { return p.owed == 0 }
 
 // ForceIfQuick is ForceNow for an event loop, which sends no heartbeat while it waits for the disk. It does
-// nothing unless NextForceIsShort, the force needs only one fsync, and the disk is quick. The caller then
-// uses Force.
+// nothing unless the force writes little, stays in the active segment and needs only one fsync, and the disk
+// is quick. The caller then uses Force.
 //
 // After an fsync of over 10 ms, the disk is quick again once it has done a quick fsync for each of those
 // milliseconds, or 3,000. The time of an fsync includes the writes before it. Open's fsync of the log counts.

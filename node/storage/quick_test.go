@@ -117,7 +117,7 @@ func TestForceNowAlsoWaitsForASlowDisk(t *testing.T) {
 		fs.fsync.set(time.Second)
 		for range 2 {
 			s.Put(1, 1, []byte("x"))
-			require.True(t, s.NextForceIsShort())
+			require.True(t, s.log().nextIsShort())
 			now, err := s.ForceNow()
 			require.NoError(t, err)
 			require.True(t, now)

@@ -41,10 +41,6 @@ func (s *Storage) ForceNow() (forced bool, err error) {
 	return s.log().forceInline(always)
 }
 
-// NextForceIsShort reports whether ForceNow would force, write little, and stay in the active segment. A new
-// segment may have to wait for many MiB of zeros. An event loop uses ForceIfQuick, which asks this too.
-func (s *Storage) NextForceIsShort() bool { return s.log().nextIsShort() }
-
 // Stored calls yield with the records of a space that Open found, in ascending order of keys, until yield
 // returns false. The caller may keep and change a record. Stored is for recovery: it panics after the
 // first Force. If a record cannot be read, the storage fails, and Stored leaves out the rest.

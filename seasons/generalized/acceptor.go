@@ -144,7 +144,7 @@ func (a *acceptor) flush() {
 		}
 		delete(a.asking, p)
 		switch {
-		case d.Ballot.Round.Process == p && d.Begun != d.Ballot, d.Ballot.Seals() && a.roles.Keeps(p):
+		case d.Ballot.Round.Process == p && d.Begun != d.Ballot, d.Ballot.seals() && a.roles.Keeps(p):
 			a.answers.send(a.net, p, d)
 		default:
 			a.answers.send(a.net, p, Nack{d.Ballot})

@@ -50,7 +50,7 @@ func (c *cluster) fits(count, bytes int) bool { return count <= c.capacity && by
 
 // last reports whether only the seal may follow a ballot. Each recovery sends whole histories, so an epoch
 // with many collisions should end early.
-func (c *cluster) last(b Ballot) bool { return b.Seals() || b.Round.Number+b.Step >= c.ballots }
+func (c *cluster) last(b Ballot) bool { return b.seals() || b.Round.Number+b.Step >= c.ballots }
 
 // enough reports whether some processes contain a quorum of a ballot.
 func (c *cluster) enough(b Ballot, some []process.ID) bool {

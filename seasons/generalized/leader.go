@@ -45,7 +45,7 @@ func (l *leader) plan(e tob.Epoch, leads bool, votes *learner) tob.Plan {
 	trusted := l.trusted()
 	next := l.next(trusted)
 	backlog, bytes := e.Backlog()
-	if l.ballot.Seals() {
+	if l.ballot.seals() {
 		l.watchdog.stop()
 		reopen := l.enough(next, trusted) && l.fits(backlog, bytes+backlog*headerBytes)
 		return tob.Plan{Sealed: l.sealed, Rest: l.rest, Reopen: reopen}
@@ -123,7 +123,7 @@ func (l *leader) onPromise(from process.ID, m Promise, known *learner) {
 	chosen := l.choose(answered, silent, known)
 	l.promises = nil
 	switch {
-	case l.ballot.Seals():
+	case l.ballot.seals():
 		l.witness.note(begins, l.ballot, chosen.Sequence()...)
 		l.request, l.sealed, l.rest = nil, true, messagesOf(chosen.Sequence())
 	case l.fits(chosen.Len(), chosen.Bytes()):

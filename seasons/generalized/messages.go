@@ -23,8 +23,8 @@ func sealOf(epoch register.Instance) Ballot {
 	return Ballot{Epoch: epoch, Round: register.Round{Number: math.MaxUint64}}
 }
 
-// Seals reports whether b is the seal of its epoch.
-func (b Ballot) Seals() bool { return b.Round.Number == math.MaxUint64 }
+// seals reports whether b is the seal of its epoch.
+func (b Ballot) seals() bool { return b.Round.Number == math.MaxUint64 }
 
 // Less reports whether b is below o.
 func (b Ballot) Less(o Ballot) bool { return b.compare(o) < 0 }
@@ -49,7 +49,7 @@ func higher(a, b Ballot) Ballot {
 // String is such as "E1,2.p1.1", or "E1,2.p1.1+3" for step 3.
 func (b Ballot) String() string {
 	switch {
-	case b.Seals():
+	case b.seals():
 		return fmt.Sprintf("E%d,sealed", b.Epoch)
 	case b.Step > 0:
 		return fmt.Sprintf("E%d,%v+%d", b.Epoch, b.Round, b.Step)
@@ -99,7 +99,7 @@ func (m Offer) commands() []Command   { return m.Commands }
 func (m Vote) commands() []Command    { return m.Commands }
 
 func (m Read) String() string {
-	if m.Ballot.Seals() {
+	if m.Ballot.seals() {
 		return fmt.Sprintf("SEAL(E%d)", m.Ballot.Epoch)
 	}
 	return fmt.Sprintf("PREPARE(%v)", m.Ballot)

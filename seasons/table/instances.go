@@ -174,7 +174,7 @@ func (a *instances) stream() (changed bool) {
 // One fsync is for an eighth of the ring, except when this process may need the room to vote again.
 func (a *instances) release() {
 	below, released := a.delivered, a.log.state.released
-	if a.forcing || below <= released || below-released < a.log.size/8 && a.log.Votes() {
+	if a.forcing || below <= released || below-released < a.log.size/8 && a.log.votes() {
 		return
 	}
 	a.forcing = true

@@ -91,11 +91,11 @@ func (l *Log) ownerOf(epoch uint64) process.ID {
 	return l.all[(epoch-1)%uint64(len(l.all))]
 }
 
-// Votes reports whether this process has taken over the log of its epoch. Until then it learns few decisions.
-func (l *Log) Votes() bool { return l.state.own.votes(l.Epoch()) }
+// votes reports whether this process has taken over the log of its epoch. Until then it learns few decisions.
+func (l *Log) votes() bool { return l.state.own.votes(l.Epoch()) }
 
 // Leads reports whether this process may append.
-func (l *Log) Leads() bool { return l.Votes() && l.Leader() == l.id }
+func (l *Log) Leads() bool { return l.votes() && l.Leader() == l.id }
 
 // Held is the end of this process's log. The next entry of a leader gets this position.
 func (l *Log) Held() Position { return l.state.own.held() }

@@ -64,12 +64,12 @@ func (l *Log) takeOver() {
 func (l *Log) follow(index int) {
 	s, p, source := &l.state, l.all[index], l.seen[index]
 	if s.source != p {
-		if s.source, s.matched = p, s.decided; l.Votes() {
+		if s.source, s.matched = p, s.decided; l.votes() {
 			s.matched = l.Held()
 		}
 	}
 	s.decided = max(s.decided, min(source.first, s.matched))
-	if s.matched == source.held() && l.Votes() {
+	if s.matched == source.held() && l.votes() {
 		return // The usual poll finds nothing new.
 	}
 	from := max(s.matched, source.first)
@@ -163,7 +163,7 @@ func (l *Log) accept() {
 
 // count decides all that a majority holds in this epoch. A late counter only decides less.
 func (l *Log) count() {
-	if l.seen[l.self] = l.state.own; !l.Votes() || l.state.decided == l.Held() {
+	if l.seen[l.self] = l.state.own; !l.votes() || l.state.decided == l.Held() {
 		return
 	}
 	for i, r := range l.seen {

@@ -43,8 +43,8 @@ func NoFastForward(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// CollectionByValue removes a tombstone whatever its round is.
-func CollectionByValue(on caspaxostest.Base) caspaxostest.Factory {
+// collectionByValue removes a tombstone whatever its round is.
+func collectionByValue(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		store := caspaxostest.WatchCopies(h.Store)
 		h.Store = store
@@ -64,8 +64,8 @@ func CollectionByValue(on caspaxostest.Base) caspaxostest.Factory {
 	}
 }
 
-// CollectedInDoubt collects also keys with a change whose fate is open.
-func CollectedInDoubt(on caspaxostest.Base) caspaxostest.Factory {
+// collectedInDoubt collects also keys with a change whose fate is open.
+func collectedInDoubt(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, nil, func(_ *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
 		if a, ok := m.(caspaxos.Advanced); ok {
 			a.Except = nil
@@ -75,8 +75,8 @@ func CollectedInDoubt(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// FloorLetIn accepts rounds of the highest number that was collected, and refuses only lower ones.
-func FloorLetIn(on caspaxostest.Base) caspaxostest.Factory {
+// floorLetIn accepts rounds of the highest number that was collected, and refuses only lower ones.
+func floorLetIn(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		if f, ok := m.(caspaxos.Forbid); ok {
 			f.Floor--
@@ -96,9 +96,9 @@ func NeverRemoves(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// NoEpochCheck accepts requests of earlier configurations. It also ignores the floor of rounds, which would
+// noEpochCheck accepts requests of earlier configurations. It also ignores the floor of rounds, which would
 // make them mostly harmless.
-func NoEpochCheck(on caspaxostest.Base) caspaxostest.Factory {
+func noEpochCheck(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		switch m := m.(type) {
 		case caspaxos.Ask:
@@ -127,9 +127,9 @@ func EmptyLearner(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// KeepsCopies makes a learner believe that it began long ago and has never stopped, so that it keeps its old
+// keepsCopies makes a learner believe that it began long ago and has never stopped, so that it keeps its old
 // copies.
-func KeepsCopies(on caspaxostest.Base) caspaxostest.Factory {
+func keepsCopies(on caspaxostest.Base) caspaxostest.Factory {
 	once := func(former, c caspaxos.Configuration) caspaxos.Configuration {
 		c.Learners = slices.Clone(c.Learners)
 		for i := range c.Learners {
@@ -156,8 +156,8 @@ func KeepsCopies(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// RemovedWhilePromised removes a tombstone although the copy has promised a later round.
-func RemovedWhilePromised(on caspaxostest.Base) caspaxostest.Factory {
+// removedWhilePromised removes a tombstone although the copy has promised a later round.
+func removedWhilePromised(on caspaxostest.Base) caspaxostest.Factory {
 	return setting(on, func(s *caspaxos.Setting) {
 		s.Removable = func(c register.Copy, tombstone register.Round) bool {
 			held, err := caspaxos.Decode(c.Value)
@@ -166,8 +166,8 @@ func RemovedWhilePromised(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// NeverCaughtUp does not say that a learner has caught up.
-func NeverCaughtUp(on caspaxostest.Base) caspaxostest.Factory { return withheld[caspaxos.Caught](on) }
+// neverCaughtUp does not say that a learner has caught up.
+func neverCaughtUp(on caspaxostest.Base) caspaxostest.Factory { return withheld[caspaxos.Caught](on) }
 
 // withheld drops all messages of a type.
 func withheld[M caspaxos.Message](on caspaxostest.Base) caspaxostest.Factory {
@@ -179,8 +179,8 @@ func withheld[M caspaxos.Message](on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// ListsLess drops the first key of each page.
-func ListsLess(on caspaxostest.Base) caspaxostest.Factory {
+// listsLess drops the first key of each page.
+func listsLess(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		if page, ok := m.(caspaxos.Page); ok && len(page.Records) > 0 {
 			page.Records = page.Records[1:]
@@ -190,8 +190,8 @@ func ListsLess(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// LateAnswers numbers its looks from the beginning in each incarnation.
-func LateAnswers(on caspaxostest.Base) caspaxostest.Factory {
+// lateAnswers numbers its looks from the beginning in each incarnation.
+func lateAnswers(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		seen, ok := m.(caspaxos.Seen)
 		if ok && seen.Number < uint64(len(w.looks)) {
@@ -234,11 +234,11 @@ func RoundsRestart(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// SilentRecovery does not announce that a process has recovered.
-func SilentRecovery(on caspaxostest.Base) caspaxostest.Factory { return withheld[caspaxos.Behind](on) }
+// silentRecovery does not announce that a process has recovered.
+func silentRecovery(on caspaxostest.Base) caspaxostest.Factory { return withheld[caspaxos.Behind](on) }
 
-// Panics panics when an accept is refused.
-func Panics(on caspaxostest.Base) caspaxostest.Factory {
+// panics panics when an accept is refused.
+func panics(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		if a, ok := m.(caspaxos.Answer); ok && a.Kind == caspaxos.AcceptRefused {
 			panic("broken: refused")
@@ -247,8 +247,8 @@ func Panics(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// ShowsUndurable answers a look with what is in flight to the disk.
-func ShowsUndurable(on caspaxostest.Base) caspaxostest.Factory {
+// showsUndurable answers a look with what is in flight to the disk.
+func showsUndurable(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		store := caspaxostest.WatchCopies(h.Store)
 		h.Store = store

@@ -9,9 +9,9 @@ import (
 	"paxon/seasons"
 )
 
-// AddedNotAwaited does not wait for the proposers that were added when it collects. It ignores the floor,
+// addedNotAwaited does not wait for the proposers that were added when it collects. It ignores the floor,
 // too, which would replace their ages.
-func AddedNotAwaited(on caspaxostest.Base) caspaxostest.Factory {
+func addedNotAwaited(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 			if f, ok := m.(caspaxos.Forbid); ok {
@@ -53,8 +53,8 @@ func (p staleEdit) Edit(e caspaxos.Edit, done func(caspaxos.Status)) caspaxos.St
 	}), done)
 }
 
-// KeepsWhileAway hides from a proposer that it was none for a while.
-func KeepsWhileAway(on caspaxostest.Base) caspaxostest.Factory {
+// keepsWhileAway hides from a proposer that it was none for a while.
+func keepsWhileAway(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		switch m := m.(type) {
 		case caspaxos.Stale:
@@ -68,8 +68,8 @@ func KeepsWhileAway(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// NeverAsks does not ask whether the process has become a proposer.
-func NeverAsks(on caspaxostest.Base) caspaxostest.Factory {
+// neverAsks does not ask whether the process has become a proposer.
+func neverAsks(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, nil, func(w *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
 		if _, ok := m.(caspaxos.Behind); ok && !slices.Contains(w.Configuration().Proposers, w.self) {
 			return nil
@@ -78,7 +78,7 @@ func NeverAsks(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// KeepsTombstones does not ask a proposer to collect the tombstones of a copy.
-func KeepsTombstones(on caspaxostest.Base) caspaxostest.Factory {
+// keepsTombstones does not ask a proposer to collect the tombstones of a copy.
+func keepsTombstones(on caspaxostest.Base) caspaxostest.Factory {
 	return withheld[caspaxos.Collect](on)
 }

@@ -10,8 +10,8 @@ import (
 	"paxon/seasons"
 )
 
-// PullsOnce tells a learner that has pulled everything that nothing has changed since.
-func PullsOnce(on caspaxostest.Base) caspaxostest.Factory {
+// pullsOnce tells a learner that has pulled everything that nothing has changed since.
+func pullsOnce(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		if pull, ok := m.(caspaxos.Pull); ok && pull.Since > 0 {
 			pull.Since = math.MaxUint64
@@ -21,8 +21,8 @@ func PullsOnce(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// PullsSinceLastPage goes on with the changes since the last page, not with those since the first one.
-func PullsSinceLastPage(on caspaxostest.Base) caspaxostest.Factory {
+// pullsSinceLastPage goes on with the changes since the last page, not with those since the first one.
+func pullsSinceLastPage(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		if pull, ok := m.(caspaxos.Pull); ok && pull.Since > 0 {
 			pull.Since = w.told
@@ -37,8 +37,8 @@ func PullsSinceLastPage(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// MomentsOutliveRestarts treats all pages of a copy as pages of one incarnation.
-func MomentsOutliveRestarts(on caspaxostest.Base) caspaxostest.Factory {
+// momentsOutliveRestarts treats all pages of a copy as pages of one incarnation.
+func momentsOutliveRestarts(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
 		if page, ok := m.(caspaxos.Page); ok {
 			page.Incarnation = 1
@@ -48,16 +48,16 @@ func MomentsOutliveRestarts(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// NeverFills does not compare its copies with those of other acceptors.
-func NeverFills(on caspaxostest.Base) caspaxostest.Factory {
+// neverFills does not compare its copies with those of other acceptors.
+func neverFills(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		o.Limits.Fill = 0
 		return on(seasons.Paxos())(h, o, s)
 	}
 }
 
-// FillsCollected takes the answer to any Fetch for that to the last one, even if a removal came between them.
-func FillsCollected(on caspaxostest.Base) caspaxostest.Factory {
+// fillsCollected takes the answer to any Fetch for that to the last one, even if a removal came between them.
+func fillsCollected(on caspaxostest.Base) caspaxostest.Factory {
 	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		if page, ok := m.(caspaxos.Page); ok && slices.Contains(w.fetches, page.Number) {
 			page.Number = slices.Max(w.fetches)

@@ -72,8 +72,8 @@ func RemovedAtAQuorum(on caspaxostest.Base) caspaxostest.Factory {
 	}
 }
 
-// OneKeyRescan does not wait until all registers have valid values.
-func OneKeyRescan(on caspaxostest.Base) caspaxostest.Factory {
+// oneKeyRescan does not wait until all registers have valid values.
+func oneKeyRescan(on caspaxostest.Base) caspaxostest.Factory {
 	return setting(on, func(s *caspaxos.Setting) {
 		s.Next = func(c caspaxos.Configuration) (caspaxos.Configuration, caspaxos.Need, bool) {
 			n, need, done := c.Next()
@@ -85,8 +85,8 @@ func OneKeyRescan(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// PrepareFirst lets the prepare quorums grow before the accept quorums, and calls every configuration valid.
-func PrepareFirst(on caspaxostest.Base) caspaxostest.Factory {
+// prepareFirst lets the prepare quorums grow before the accept quorums, and calls every configuration valid.
+func prepareFirst(on caspaxostest.Base) caspaxostest.Factory {
 	return setting(on, func(s *caspaxos.Setting) {
 		s.Next = func(c caspaxos.Configuration) (caspaxos.Configuration, caspaxos.Need, bool) {
 			prepare, accept := c.Prepare.Members(), c.Accept.Members()
@@ -107,8 +107,8 @@ func PrepareFirst(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// CompletesTwice calls done twice.
-func CompletesTwice(on caspaxostest.Base) caspaxostest.Factory {
+// completesTwice calls done twice.
+func completesTwice(on caspaxostest.Base) caspaxostest.Factory {
 	return calls(on, func(
 		p caspaxostest.Part, key string, c caspaxos.Change, done func(caspaxos.Outcome),
 	) caspaxos.Status {
@@ -116,8 +116,8 @@ func CompletesTwice(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// Synchronous calls done before the call returns.
-func Synchronous(on caspaxostest.Base) caspaxostest.Factory {
+// synchronous calls done before the call returns.
+func synchronous(on caspaxostest.Base) caspaxostest.Factory {
 	return calls(on, func(
 		p caspaxostest.Part, key string, c caspaxos.Change, done func(caspaxos.Outcome),
 	) caspaxos.Status {
@@ -126,8 +126,8 @@ func Synchronous(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// Refuses answers that it was no proposer, although the change was made.
-func Refuses(on caspaxostest.Base) caspaxostest.Factory {
+// refuses answers that it was no proposer, although the change was made.
+func refuses(on caspaxostest.Base) caspaxostest.Factory {
 	return calls(on, func(
 		p caspaxostest.Part, key string, c caspaxos.Change, done func(caspaxos.Outcome),
 	) caspaxos.Status {
@@ -137,8 +137,8 @@ func Refuses(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// Mute never calls done.
-func Mute(on caspaxostest.Base) caspaxostest.Factory {
+// mute never calls done.
+func mute(on caspaxostest.Base) caspaxostest.Factory {
 	return calls(on, func(
 		p caspaxostest.Part, key string, c caspaxos.Change, _ func(caspaxos.Outcome),
 	) caspaxos.Status {
@@ -146,8 +146,8 @@ func Mute(on caspaxostest.Base) caspaxostest.Factory {
 	})
 }
 
-// Chance draws waits from a source that the seed does not determine.
-func Chance(on caspaxostest.Base) caspaxostest.Factory {
+// chance draws waits from a source that the seed does not determine.
+func chance(on caspaxostest.Base) caspaxostest.Factory {
 	return setting(on, func(s *caspaxos.Setting) {
 		s.Rand = rand.New(rand.NewPCG(rand.Uint64(), 1))
 	})

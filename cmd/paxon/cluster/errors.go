@@ -27,17 +27,17 @@ func (e *InputError) Error() string {
 	return fmt.Sprintf("%s:%d: %s", e.Name, e.Line, e.What)
 }
 
-// CrashError is a crash that the cluster would not survive, or that is not possible.
-type CrashError struct {
+// crashError is a crash that the cluster would not survive, or that is not possible.
+type crashError struct {
 	Came, Expected string
 }
 
 // Error says both sides.
-func (e *CrashError) Error() string { return fmt.Sprintf("crash %s: expected %s", e.Came, e.Expected) }
+func (e *crashError) Error() string { return fmt.Sprintf("crash %s: expected %s", e.Came, e.Expected) }
 
-// OrderError is a message that a process has delivered out of order: a message of the same client is lost,
+// orderError is a message that a process has delivered out of order: a message of the same client is lost,
 // duplicated or swapped with another.
-type OrderError struct {
+type orderError struct {
 	Process        process.ID
 	Client         tob.Client
 	Came, Expected uint64 // Sequence numbers.
@@ -45,31 +45,31 @@ type OrderError struct {
 }
 
 // Error names the process, the position and both sequence numbers.
-func (e *OrderError) Error() string {
+func (e *orderError) Error() string {
 	return fmt.Sprintf("%v delivered message %d of client %v at %v, expected message %d: "+
 		"one is lost, duplicated or out of order", e.Process, e.Came, e.Client, e.Position, e.Expected)
 }
 
-// ContentError is a process that has not delivered the lines that were broadcast.
-type ContentError struct {
+// contentError is a process that has not delivered the lines that were broadcast.
+type contentError struct {
 	Process        process.ID
 	What           string
 	Came, Expected string
 }
 
 // Error names the process and both sides.
-func (e *ContentError) Error() string {
+func (e *contentError) Error() string {
 	return fmt.Sprintf("%v delivered %s %s, expected %s", e.Process, e.What, e.Came, e.Expected)
 }
 
-// AnswerError is a wrong answer of a process to a broadcast.
-type AnswerError struct {
+// answerError is a wrong answer of a process to a broadcast.
+type answerError struct {
 	Process        process.ID
 	Came, Expected string
 }
 
 // Error names the process and both sides.
-func (e *AnswerError) Error() string {
+func (e *answerError) Error() string {
 	return fmt.Sprintf("%v answered %s, expected %s", e.Process, e.Came, e.Expected)
 }
 
@@ -85,15 +85,15 @@ func (e *DiedError) Error() string { return fmt.Sprintf("%v died: %v", e.Process
 // Unwrap returns the reason.
 func (e *DiedError) Unwrap() error { return e.Err }
 
-// StallError is a cluster in which no process has delivered anything for too long.
-type StallError struct {
+// stallError is a cluster in which no process has delivered anything for too long.
+type stallError struct {
 	After time.Duration
 	Lines uint64   // Broadcast so far.
 	State []string // Status of each process.
 }
 
 // Error gives the status of each process.
-func (e *StallError) Error() string {
+func (e *stallError) Error() string {
 	return fmt.Sprintf("no process delivered anything for %v, with %d lines broadcast:\n  %s",
 		e.After, e.Lines, strings.Join(e.State, "\n  "))
 }

@@ -101,7 +101,7 @@ func (f *follower) take(batch []client.Delivery) error {
 	for i := range batch {
 		d := &batch[i]
 		if d.Position.Less(f.next) {
-			return &ContentError{
+			return &contentError{
 				f.member.id, "at position", d.Position.String(), "one from " + f.next.String() + " on",
 			}
 		}

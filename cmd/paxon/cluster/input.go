@@ -12,8 +12,8 @@ import (
 	"sync"
 )
 
-// MaxLine is the length of the longest line, in bytes without its newline.
-const MaxLine = 8 << 20
+// maxLine is the length of the longest line, in bytes without its newline.
+const maxLine = 8 << 20
 
 // Input is the lines of some files, one file after the other. A line ends at a newline or at
 // the end of its file, and may hold any other bytes.
@@ -249,9 +249,9 @@ func (in *Input) scan() ([]byte, error) {
 		}
 		line = append(line, part...)
 		switch {
-		case len(line) > MaxLine:
+		case len(line) > maxLine:
 			return nil, &InputError{in.sources[0].name, in.line, fmt.Sprintf(
-				"a line of more than %d bytes, expected at most that: split it", MaxLine)}
+				"a line of more than %d bytes, expected at most that: split it", maxLine)}
 		case ended, errors.Is(err, io.EOF) && len(line) > 0:
 			return line, nil
 		case errors.Is(err, io.EOF):

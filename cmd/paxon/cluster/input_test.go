@@ -64,7 +64,7 @@ func TestFiles(t *testing.T) {
 }
 
 func TestLongestLine(t *testing.T) {
-	most := strings.Repeat("x", MaxLine)
+	most := strings.Repeat("x", maxLine)
 	in, err := OpenInput([]string{file(t, most+"\n"+most)}, nil)
 	require.NoError(t, err)
 	assert.Len(t, linesOf(t, in), 2)
@@ -106,7 +106,7 @@ func TestBadInput(t *testing.T) {
 func TestBatches(t *testing.T) {
 	short := strings.Repeat("a\r\n\n\xff\n", batchBytes/4)
 	content := short + strings.Repeat("x", 1<<20) + "\n" + short
-	path := file(t, content+strings.Repeat("x", MaxLine+1))
+	path := file(t, content+strings.Repeat("x", maxLine+1))
 	in, err := OpenInput([]string{path}, nil)
 	require.NoError(t, err)
 	defer in.Close()

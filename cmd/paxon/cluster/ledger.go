@@ -63,7 +63,7 @@ func newLedger(at process.ID, clients []tob.Client) *ledger {
 	return l
 }
 
-// add adds a delivery. It returns false for a message of another run, and an *OrderError for one that is
+// add adds a delivery. It returns false for a message of another run, and an *orderError for one that is
 // out of order.
 func (l *ledger) add(d *client.Delivery) (ours bool, err error) {
 	if l.recent == nil || d.Client != l.last {
@@ -74,24 +74,24 @@ func (l *ledger) add(d *client.Delivery) (ours bool, err error) {
 		return false, nil
 	}
 	if d.Sequence != a.count+1 {
-		return true, &OrderError{l.process, d.Client, d.Sequence, a.count + 1, d.Position}
+		return true, &orderError{l.process, d.Client, d.Sequence, a.count + 1, d.Position}
 	}
 	a.add(d.Payload)
 	return true, nil
 }
 
 // check compares the delivered messages of a client with the lines that the client was given. The error is a
-// *ContentError.
+// *contentError.
 func (l *ledger) check(c tob.Client, given *account) error {
 	a := l.clients[c]
 	if a.count != given.count {
-		return &ContentError{
+		return &contentError{
 			l.process, fmt.Sprintf("of client %v", c),
 			fmt.Sprintf("%d lines", a.count), fmt.Sprint(given.count),
 		}
 	}
 	if a.sum() != given.sum() {
-		return &ContentError{
+		return &contentError{
 			l.process, fmt.Sprintf("of client %v lines with SHA-256", c), a.sum(), given.sum(),
 		}
 	}

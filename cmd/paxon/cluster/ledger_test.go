@@ -55,7 +55,7 @@ func TestLedger(t *testing.T) {
 	require.NoError(t, enter(right...))
 	require.NoError(t, enter(right[0], foreign, right[1], right[2], right[3]))
 
-	var order *OrderError
+	var order *orderError
 	for what, wrong := range map[string][]client.Delivery{
 		"lost":        {right[0], right[2], right[3]},
 		"lost first":  right[1:],
@@ -66,7 +66,7 @@ func TestLedger(t *testing.T) {
 		require.ErrorAs(t, enter(wrong...), &order, what)
 		assert.EqualValues(t, 2, order.Process)
 	}
-	var content *ContentError
+	var content *contentError
 	for what, wrong := range map[string][]client.Delivery{
 		"lost last": right[:3],
 		"nothing":   nil,

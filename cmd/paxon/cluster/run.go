@@ -244,7 +244,7 @@ func (r *run) work(ctx context.Context, first []inputLine) error {
 	return group.Wait()
 }
 
-// watch returns once all live processes have delivered all lines. The error is a *StallError or the cause
+// watch returns once all live processes have delivered all lines. The error is a *stallError or the cause
 // of ctx.
 func (r *run) watch(ctx context.Context) error {
 	var before uint64
@@ -281,7 +281,7 @@ func (r *run) watch(ctx context.Context) error {
 func (r *run) stalled(lines uint64) error {
 	ctx, cancel := context.WithTimeout(context.Background(), statusTime)
 	defer cancel()
-	stall := &StallError{After: r.Stall, Lines: lines}
+	stall := &stallError{After: r.Stall, Lines: lines}
 	delivered := map[process.ID]uint64{}
 	for _, f := range r.followers {
 		delivered[f.member.id] = f.delivered.Load()
@@ -350,7 +350,7 @@ func (r *run) checkWhole(ctx context.Context, f, whole *follower) error {
 		return err
 	}
 	if f.sum() != whole.sum() {
-		return &ContentError{
+		return &contentError{
 			f.member.id, "a sequence with SHA-256", f.sum(),
 			fmt.Sprintf("%s as %v", whole.sum(), whole.member.id),
 		}
@@ -369,7 +369,7 @@ func (f *follower) checkBeginning(whole *follower) error {
 		return err
 	}
 	if f.sum() != sum {
-		return &ContentError{
+		return &contentError{
 			f.member.id, "before it died a sequence with SHA-256", f.sum(),
 			fmt.Sprintf("%s as %v at its beginning", sum, whole.member.id),
 		}

@@ -268,7 +268,7 @@ func TestOtherOrder(t *testing.T) {
 	}
 	config := f.config(t, 300)
 	_, err := Run(t.Context(), config)
-	var content *ContentError
+	var content *contentError
 	require.ErrorAs(t, err, &content)
 	assert.ErrorContains(t, err, "p2 delivered a sequence with SHA-256")
 	requireNoFiles(t, config.Out)
@@ -280,7 +280,7 @@ func TestStall(t *testing.T) {
 	config := f.config(t, 300)
 	config.Stall = 50 * time.Millisecond
 	_, err := Run(t.Context(), config)
-	var stall *StallError
+	var stall *stallError
 	require.ErrorAs(t, err, &stall)
 	assert.Len(t, stall.State, 3)
 	assert.Contains(t, stall.State[1], `p2: 0 lines delivered; {"cluster":"fake"`)

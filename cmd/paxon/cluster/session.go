@@ -272,7 +272,7 @@ func (s *session) settle(at *member, a client.Answer) error {
 		if s.sent > 0 {
 			expected = fmt.Sprintf("message %d of client %v", s.queue[0].sequence, s.name)
 		}
-		return &AnswerError{at.id, fmt.Sprintf("message %d", a.Sequence), expected}
+		return &answerError{at.id, fmt.Sprintf("message %d", a.Sequence), expected}
 	}
 	if a.Status != tob.Delivered && a.Status != tob.Forgotten {
 		return &client.NotDeliveredError{Client: s.name, Sequence: a.Sequence, Status: a.Status}

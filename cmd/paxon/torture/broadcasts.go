@@ -147,7 +147,7 @@ func (c *caller) last(value string) error {
 	limit := c.round.settleTime()
 	answered, err := c.try(s, 0, value, false, limit)
 	if err == nil && !answered {
-		err = &SettleError{
+		err = &settleError{
 			limit, fmt.Sprintf("%v had not answered the broadcast of %s", s.process, value), "an answer",
 		}
 	}

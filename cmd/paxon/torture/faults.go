@@ -96,8 +96,8 @@ func Kinds() []Kind {
 	}
 }
 
-// MachineKinds lists the kinds of a MachineRound.
-func MachineKinds() []Kind {
+// machineKinds lists the kinds of a MachineRound.
+func machineKinds() []Kind {
 	return append(slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Restore }), Empty, Image)
 }
 
@@ -105,7 +105,7 @@ func MachineKinds() []Kind {
 func ParseFaults(list string) ([]Kind, error) { return parseFaults(list, Kinds()) }
 
 // ParseMachineFaults is ParseFaults for a MachineRound.
-func ParseMachineFaults(list string) ([]Kind, error) { return parseFaults(list, MachineKinds()) }
+func ParseMachineFaults(list string) ([]Kind, error) { return parseFaults(list, machineKinds()) }
 
 func parseFaults(list string, all []Kind) ([]Kind, error) {
 	switch list {

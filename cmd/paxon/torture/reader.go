@@ -81,7 +81,7 @@ func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error
 	r.round.recorder.add(o)
 	r.next = next
 	if next.Less(r.least) {
-		return nil, &ForgottenError{r.member.id, r.least, next}
+		return nil, &forgottenError{r.member.id, r.least, next}
 	}
 	r.least = tob.Position{}
 	return all, nil
@@ -97,7 +97,7 @@ func (r *reader) checkKept(ctx context.Context, s *session) error {
 		return err
 	}
 	if status.NextBatch <= r.least.Instance {
-		return &ForgottenError{r.member.id, r.least, tob.Position{Instance: status.NextBatch}}
+		return &forgottenError{r.member.id, r.least, tob.Position{Instance: status.NextBatch}}
 	}
 	return nil
 }

@@ -65,7 +65,7 @@ func MachineRound(ctx context.Context, config Config) (Report, error) {
 	case history.Violation:
 		err = errors.New("violation of " + report.Result.Reason)
 	case history.Undecided:
-		err = &ViolationError{Verdict: history.Undecided}
+		err = &violationError{Verdict: history.Undecided}
 	case history.OK:
 	}
 	return report, errors.Join(err, r.lossErr)

@@ -71,7 +71,7 @@ func TestStartsEdited(t *testing.T) {
 	config.Duration = 2 * longestGap
 	f.strict(t, &config, func(string) error { return nil })
 	_, err := Round(t.Context(), config)
-	var wrong *StartError
+	var wrong *startError
 	require.ErrorAs(t, err, &wrong)
 	require.ErrorContains(t, err, "expected a refusal")
 }
@@ -83,7 +83,7 @@ func TestRefusesWithoutName(t *testing.T) {
 	config.Duration = 2 * longestGap
 	f.strict(t, &config, func(string) error { return errors.New("checksum mismatch") })
 	_, err := Round(t.Context(), config)
-	var wrong *StartError
+	var wrong *startError
 	require.ErrorAs(t, err, &wrong)
 	require.ErrorContains(t, err, "checksum mismatch: expected a reason that names ")
 }
@@ -102,7 +102,7 @@ func TestForgotten(t *testing.T) {
 		}
 	}
 	_, err := Round(t.Context(), config)
-	var forgotten *ForgottenError
+	var forgotten *forgottenError
 	require.ErrorAs(t, err, &forgotten)
 	require.ErrorContains(t, err, "expected no less than it had shown")
 }

@@ -80,15 +80,15 @@ type Report struct {
 	Loss    Loss // Of the fault Salvage.
 }
 
-// ViolationError is a history that total order broadcast does not allow, or that could not be decided in
+// violationError is a history that total order broadcast does not allow, or that could not be decided in
 // time.
-type ViolationError struct {
+type violationError struct {
 	Verdict history.Verdict
 	Reason  string
 }
 
 // Error has the verdict and the reason.
-func (e *ViolationError) Error() string {
+func (e *violationError) Error() string {
 	if e.Verdict == history.Undecided {
 		return "undecided: the checker had not enough time: expected ok: allow it more time, or " +
 			"make a shorter history"
@@ -96,15 +96,15 @@ func (e *ViolationError) Error() string {
 	return fmt.Sprintf("%v of total order broadcast: %s", e.Verdict, e.Reason)
 }
 
-// SettleError is something that did not happen in time after the faults.
-type SettleError struct {
+// settleError is something that did not happen in time after the faults.
+type settleError struct {
 	After    time.Duration
 	What     string
 	Expected string
 }
 
 // Error says what did not happen, and what was expected.
-func (e *SettleError) Error() string {
+func (e *settleError) Error() string {
 	return fmt.Sprintf("%v after the end of all faults %s: expected %s", e.After, e.What, e.Expected)
 }
 
@@ -148,7 +148,7 @@ type round struct {
 }
 
 // Round runs a new cluster under faults, ends the faults, and checks the history. The error is the cause of
-// ctx, or it joins a *ViolationError with a *SettleError, a *cluster.DiedError or an error of package
+// ctx, or it joins a *violationError with a *settleError, a *cluster.DiedError or an error of package
 // client. The report has what is known until then, also with an error. A round without clients is refused.
 func Round(ctx context.Context, config Config) (Report, error) {
 	if config.Clients < 1 {
@@ -168,7 +168,7 @@ func (r *round) judge(ctx context.Context, work workload) (Report, error) {
 	var wrong error
 	report.Result, wrong = history.Check(report.History, r.Check)
 	if wrong == nil && report.Result.Verdict != history.OK {
-		wrong = &ViolationError{report.Result.Verdict, report.Result.Reason}
+		wrong = &violationError{report.Result.Verdict, report.Result.Reason}
 	}
 	return report, errors.Join(wrong, err, r.lossErr)
 }
@@ -452,7 +452,7 @@ func (r *round) eventually(ctx context.Context, expected string,
 			return err
 		}
 		if time.Since(begun) > limit {
-			return &SettleError{limit, amiss, expected}
+			return &settleError{limit, amiss, expected}
 		}
 	}
 	return context.Cause(ctx)

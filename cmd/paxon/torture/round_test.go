@@ -144,7 +144,7 @@ func requireViolation(t *testing.T, config Config) {
 	config.Settle = 200 * time.Millisecond // What is broken may never settle.
 	wrong := func(r history.Result) bool { return r.Verdict == history.Violation }
 	report, err := roundUntil(t, config, wrong)
-	var violation *ViolationError
+	var violation *violationError
 	require.ErrorAs(t, err, &violation)
 	require.Equal(t, history.Violation, violation.Verdict)
 	require.NotEmpty(t, report.History)
@@ -218,7 +218,7 @@ func TestUnsettled(t *testing.T) {
 	config := f.config()
 	config.Settle = 50 * time.Millisecond
 	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Counts.Unknown > 0 })
-	var settle *SettleError
+	var settle *settleError
 	require.ErrorAs(t, err, &settle)
 	require.ErrorContains(t, err, "had not answered the broadcast")
 	require.Equal(t, history.OK, report.Result.Verdict)
@@ -240,9 +240,9 @@ func TestUnequal(t *testing.T) {
 	config.Settle = 100 * time.Millisecond
 	config.Clients = 1
 	_, err := Round(t.Context(), config)
-	var settle *SettleError
+	var settle *settleError
 	require.ErrorAs(t, err, &settle)
-	var violation *ViolationError
+	var violation *violationError
 	require.False(t, errors.As(err, &violation), "%v", err)
 }
 
@@ -251,7 +251,7 @@ func TestUndecided(t *testing.T) {
 	config := newFake(t).config()
 	config.Check = time.Nanosecond
 	_, err := Round(t.Context(), config)
-	var violation *ViolationError
+	var violation *violationError
 	require.ErrorAs(t, err, &violation)
 	require.ErrorContains(t, err, "undecided")
 }

@@ -262,9 +262,9 @@ func (e *ending) observe(ctx context.Context, beyond time.Duration, writes int64
 			advanced = time.Now()
 		case time.Since(advanced) <= limit:
 		case over:
-			return &SettleError{limit, "no process had answered a write", "an answer"}
+			return &settleError{limit, "no process had answered a write", "an answer"}
 		default:
-			return &SettleError{limit, "the survivor or its disk still stalled", "that both keep up"}
+			return &settleError{limit, "the survivor or its disk still stalled", "that both keep up"}
 		}
 	}
 	return context.Cause(ctx)

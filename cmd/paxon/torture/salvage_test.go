@@ -41,7 +41,7 @@ func TestWhichRoundsEndInSalvage(t *testing.T) {
 		return ending
 	}
 	require.Equal(t, []uint64{1, 2, 4, 5}, seeds(seasons.Paxos(), Kinds()...))
-	require.Equal(t, []uint64{1, 2, 4, 5}, seeds(seasons.Paxos(), MachineKinds()...))
+	require.Equal(t, []uint64{1, 2, 4, 5}, seeds(seasons.Paxos(), machineKinds()...))
 	require.Len(t, seeds(seasons.Paxos(), Salvage), 6)
 	require.Empty(t, seeds(seasons.Paxos(), Kill))
 	require.Empty(t, seeds(seasons.CrashStop(), Kinds()...))

@@ -25,11 +25,6 @@ type Search struct {
 	Program string
 }
 
-// LeaveSearch makes the folder of a violation that a search of paxon has found: see Search.Leave.
-func LeaveSearch(dir string, s setting.Schedule, v *sim.Violation) error {
-	return Search{Schedule: s, Violation: v}.Leave(dir)
-}
-
 // Leave makes the folder: like that of a run, but with choices in place of interventions. There is nothing
 // to minimise: no violation comes after fewer choices. The error is an *ExistsError, or one of writing,
 // after which there is no folder.

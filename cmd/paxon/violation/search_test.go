@@ -19,7 +19,7 @@ func TestSearch(t *testing.T) {
 	v, err := s.Replay(nil)
 	require.NoError(t, err)
 	dir := filepath.Join(t.TempDir(), "found")
-	require.NoError(t, violation.LeaveSearch(dir, s, v))
+	require.NoError(t, violation.Search{Schedule: s, Violation: v}.Leave(dir))
 	for name, expected := range map[string]string{
 		"README.txt": `p1 decided "p1.1" in L1, which p1 and p3 had acknowledged. ` +
 			"p1 crashed, restarted, and used round 1.p1.0, which belongs to its run before the crash.",

@@ -50,9 +50,9 @@ func (i instance) Propose(k register.Round, v register.Value, done done) {
 	i.array.flaw(request{k, v, done, i.Consensus, i.array.registers.At(i.l), i.array.host})
 }
 
-// RoundsRestart is Fig. 13 as printed: after a crash, a process uses the rounds of its earlier
+// roundsRestart is Fig. 13 as printed: after a crash, a process uses the rounds of its earlier
 // incarnations again (trap 1: rounds that restart; docs/traps.md).
-func RoundsRestart() consensustest.Factory {
+func roundsRestart() consensustest.Factory {
 	return proposed(func(r request) {
 		k := r.k
 		k.Incarnation = 1
@@ -60,8 +60,8 @@ func RoundsRestart() consensustest.Factory {
 	})
 }
 
-// ReadIgnored writes its own value, even if it has read another one.
-func ReadIgnored() consensustest.Factory {
+// readIgnored writes its own value, even if it has read another one.
+func readIgnored() consensustest.Factory {
 	return proposed(func(r request) {
 		r.reg.Read(r.k, func(_ register.Value, ok bool, higher register.Round) {
 			if !ok {
@@ -73,8 +73,8 @@ func ReadIgnored() consensustest.Factory {
 	})
 }
 
-// DecidesEarly takes a read for a decision.
-func DecidesEarly() consensustest.Factory {
+// decidesEarly takes a read for a decision.
+func decidesEarly() consensustest.Factory {
 	return proposed(func(r request) {
 		r.reg.Read(r.k, func(v register.Value, ok bool, higher register.Round) {
 			if ok && len(v) == 0 {
@@ -85,8 +85,8 @@ func DecidesEarly() consensustest.Factory {
 	})
 }
 
-// OwnValue returns its own value, even if another one is decided.
-func OwnValue() consensustest.Factory {
+// ownValue returns its own value, even if another one is decided.
+func ownValue() consensustest.Factory {
 	return proposed(func(r request) {
 		r.sound.Propose(r.k, r.v, func(_ register.Value, ok bool, higher register.Round) {
 			r.done(r.v, ok, higher)
@@ -94,27 +94,27 @@ func OwnValue() consensustest.Factory {
 	})
 }
 
-// InventsValue proposes a value that no caller has proposed.
-func InventsValue() consensustest.Factory {
+// inventsValue proposes a value that no caller has proposed.
+func inventsValue() consensustest.Factory {
 	return proposed(func(r request) { r.sound.Propose(r.k, register.Value("invented"), r.done) })
 }
 
-// AlwaysAborts aborts every propose. Agreement holds, and termination does not.
-func AlwaysAborts() consensustest.Factory {
+// alwaysAborts aborts every propose. Agreement holds, and termination does not.
+func alwaysAborts() consensustest.Factory {
 	return proposed(func(r request) {
 		r.host.Clock.After(time.Millisecond, func() { r.done(nil, false, r.k) })
 	})
 }
 
-// Mute proposes, and never calls done.
-func Mute() consensustest.Factory {
+// mute proposes, and never calls done.
+func mute() consensustest.Factory {
 	return proposed(func(r request) {
 		r.sound.Propose(r.k, r.v, func(register.Value, bool, register.Round) {})
 	})
 }
 
-// CompletesTwice calls done twice.
-func CompletesTwice() consensustest.Factory {
+// completesTwice calls done twice.
+func completesTwice() consensustest.Factory {
 	return proposed(func(r request) {
 		r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, higher register.Round) {
 			r.done(d, ok, higher)
@@ -123,13 +123,13 @@ func CompletesTwice() consensustest.Factory {
 	})
 }
 
-// Synchronous calls done before Propose has returned.
-func Synchronous() consensustest.Factory {
+// synchronous calls done before Propose has returned.
+func synchronous() consensustest.Factory {
 	return proposed(func(r request) { r.done(r.v, true, register.Round{}) })
 }
 
-// NamelessAbort does not name the round that won.
-func NamelessAbort() consensustest.Factory {
+// namelessAbort does not name the round that won.
+func namelessAbort() consensustest.Factory {
 	return proposed(func(r request) {
 		r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, _ register.Round) {
 			r.done(d, ok, register.Round{})
@@ -137,8 +137,8 @@ func NamelessAbort() consensustest.Factory {
 	})
 }
 
-// DeafToCancel goes on with a propose after Cancel.
-func DeafToCancel() consensustest.Factory {
+// deafToCancel goes on with a propose after Cancel.
+func deafToCancel() consensustest.Factory {
 	return func(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
 		return deaf{consensus.New(registers)}
 	}
@@ -152,8 +152,8 @@ type deafInstance struct{ consensus.Consensus }
 
 func (deafInstance) Cancel() {}
 
-// AcceptsOwn returns its own last proposal as the value that its copy has accepted.
-func AcceptsOwn() consensustest.Factory {
+// acceptsOwn returns its own last proposal as the value that its copy has accepted.
+func acceptsOwn() consensustest.Factory {
 	return func(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
 		return own{consensus.New(registers), map[register.Instance]register.Value{}}
 	}

@@ -14,8 +14,8 @@ func fast(registers register.Array, c register.Config) consensus.Array {
 	return fall.New(consensus.New(registers), registers, register.Instance(c.Window))
 }
 
-// EverybodyPermitted permits every process to propose without reading.
-func EverybodyPermitted() consensustest.Factory {
+// everybodyPermitted permits every process to propose without reading.
+func everybodyPermitted() consensustest.Factory {
 	return func(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
 		return permissive{fast(registers, c)}
 	}
@@ -25,8 +25,8 @@ type permissive struct{ consensus.Array }
 
 func (permissive) Permitted(register.Instance) bool { return true }
 
-// PermissionKept keeps a process's permissions over a crash, although the process may have used them.
-func PermissionKept() consensustest.Factory {
+// permissionKept keeps a process's permissions over a crash, although the process may have used them.
+func permissionKept() consensustest.Factory {
 	kept := map[process.Store]map[register.Instance]bool{} // As if it were on stable storage.
 	return func(h seasons.Host, registers register.Array, c register.Config) consensus.Array {
 		if kept[h.Store] == nil {
@@ -46,8 +46,8 @@ func (a keeping) Permitted(l register.Instance) bool {
 	return a.kept[l]
 }
 
-// PermittedUnasked takes every write that commits for permission, even if the copies gave none.
-func PermittedUnasked() consensustest.Factory {
+// permittedUnasked takes every write that commits for permission, even if the copies gave none.
+func permittedUnasked() consensustest.Factory {
 	return func(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
 		return fast(generous{registers}, c)
 	}

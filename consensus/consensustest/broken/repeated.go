@@ -17,11 +17,11 @@ func Fast() consensustest.Factory {
 	}
 }
 
-// PermittedAnew are registers whose copies decide again about permission when a WRITE is repeated (trap
+// permittedAnew are registers whose copies decide again about permission when a WRITE is repeated (trap
 // 13: the answer to a repeated WRITE; docs/traps.md). They then ignore that the instance holds a value,
 // because it is the one of this WRITE. So the second answer may give a permission that was refused in
 // the first, because another round had written.
-func PermittedAnew() registertest.Factory {
+func permittedAnew() registertest.Factory {
 	return func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {

@@ -14,23 +14,23 @@ type elected func() (process.ID, bool)
 
 func (e elected) Leader() (process.ID, bool) { return e() }
 
-// Nobody never elects a leader.
-func Nobody(seasons.Host, omega.Part) leader.Leader {
+// nobody never elects a leader.
+func nobody(seasons.Host, omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) { return 0, false })
 }
 
-// Self makes every process its own leader.
-func Self(h seasons.Host, _ omega.Part) leader.Leader {
+// self makes every process its own leader.
+func self(h seasons.Host, _ omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) { return h.Net.Self(), true })
 }
 
-// SmallestID elects p1, even while it is down.
-func SmallestID(h seasons.Host, _ omega.Part) leader.Leader {
+// smallestID elects p1, even while it is down.
+func smallestID(h seasons.Host, _ omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) { return h.Net.All()[0], true })
 }
 
-// FirstForEver keeps the first leader for ever.
-func FirstForEver(_ seasons.Host, o omega.Part) leader.Leader {
+// firstForEver keeps the first leader for ever.
+func firstForEver(_ seasons.Host, o omega.Part) leader.Leader {
 	var first process.ID
 	return elected(func() (process.ID, bool) {
 		if first == 0 {
@@ -40,8 +40,8 @@ func FirstForEver(_ seasons.Host, o omega.Part) leader.Leader {
 	})
 }
 
-// Minority elects the smallest process that the Ω of any process names. Fig. 17 asks for a majority.
-func Minority(_ seasons.Host, o omega.Part) leader.Leader {
+// minority elects the smallest process that the Ω of any process names. Fig. 17 asks for a majority.
+func minority(_ seasons.Host, o omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) {
 		named := slices.DeleteFunc(slices.Clone(o.Outputs()), func(p process.ID) bool { return p == 0 })
 		if len(named) == 0 {
@@ -51,9 +51,9 @@ func Minority(_ seasons.Host, o omega.Part) leader.Leader {
 	})
 }
 
-// HalfOfTheVotes elects the first process that two votes of five name. p1 has two votes, and the others
+// halfOfTheVotes elects the first process that two votes of five name. p1 has two votes, and the others
 // have one each.
-func HalfOfTheVotes(h seasons.Host, o omega.Part) leader.Leader {
+func halfOfTheVotes(h seasons.Host, o omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) {
 		outputs := o.Outputs()
 		votes := map[process.ID]int{}
@@ -72,9 +72,9 @@ func HalfOfTheVotes(h seasons.Host, o omega.Part) leader.Leader {
 	})
 }
 
-// Unanimity elects a process only if all outputs of Ω name it. One unstable process can prevent that
+// unanimity elects a process only if all outputs of Ω name it. One unstable process can prevent that
 // for ever.
-func Unanimity(_ seasons.Host, o omega.Part) leader.Leader {
+func unanimity(_ seasons.Host, o omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) {
 		outputs := o.Outputs()
 		for _, p := range outputs {
@@ -86,8 +86,8 @@ func Unanimity(_ seasons.Host, o omega.Part) leader.Leader {
 	})
 }
 
-// SmallestEpoch elects the process that has recovered least often, even while it is down.
-func SmallestEpoch(h seasons.Host, o omega.Part) leader.Leader {
+// smallestEpoch elects the process that has recovered least often, even while it is down.
+func smallestEpoch(h seasons.Host, o omega.Part) leader.Leader {
 	return elected(func() (process.ID, bool) {
 		return slices.MinFunc(h.Net.All(), func(p, q process.ID) int {
 			return int(o.Epoch(p)) - int(o.Epoch(q))
@@ -95,8 +95,8 @@ func SmallestEpoch(h seasons.Host, o omega.Part) leader.Leader {
 	})
 }
 
-// StartsOmega starts the process's Ω in the constructor, though Ω is not its own part to start.
-func StartsOmega(_ seasons.Host, o omega.Part) leader.Leader {
+// startsOmega starts the process's Ω in the constructor, though Ω is not its own part to start.
+func startsOmega(_ seasons.Host, o omega.Part) leader.Leader {
 	o.Start()
 	return leader.New(o)
 }

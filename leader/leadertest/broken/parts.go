@@ -23,20 +23,20 @@ func Parts() []Part {
 	}
 	leads, trivial := leadertest.Leadership, leadertest.NonTriviality
 	votes := part("half-of-the-votes", "two of five votes are enough to elect a leader",
-		HalfOfTheVotes, leads)
+		halfOfTheVotes, leads)
 	votes.Assumptions = conformance.Votes()
 	return []Part{
-		part("nobody", "it never elects a leader", Nobody, trivial, leads),
-		part("self", "every process elects itself", Self, trivial, leads),
-		part("smallest-id", "p1 leads, even while it is down", SmallestID, leads),
+		part("nobody", "it never elects a leader", nobody, trivial, leads),
+		part("self", "every process elects itself", self, trivial, leads),
+		part("smallest-id", "p1 leads, even while it is down", smallestID, leads),
 		part("first-for-ever", "the first leader leads for ever, even after it has crashed",
-			FirstForEver, leads),
-		part("minority", "the output of Ω at one process is enough to elect a leader", Minority, leads),
+			firstForEver, leads),
+		part("minority", "the output of Ω at one process is enough to elect a leader", minority, leads),
 		part("unanimity", "the output of Ω at one process is enough to prevent every leader",
-			Unanimity, leads),
+			unanimity, leads),
 		part("smallest-epoch", "the process that recovered least often leads, even while it is down",
-			SmallestEpoch, leads),
-		part("starts-omega", "the constructor starts the process's Ω", StartsOmega,
+			smallestEpoch, leads),
+		part("starts-omega", "the constructor starts the process's Ω", startsOmega,
 			leadertest.Silent),
 		votes,
 	}

@@ -30,22 +30,22 @@ type changed struct {
 
 func (c changed) Trusted() (process.ID, bool) { return c.trusted() }
 
-// NeverElects never trusts a process.
-func NeverElects(f omegatest.Factory) omegatest.Factory {
+// neverElects never trusts a process.
+func neverElects(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		return changed{f(h, net, hooks), func() (process.ID, bool) { return 0, false }}
 	}
 }
 
-// ElectsItself makes every process trust itself.
-func ElectsItself(f omegatest.Factory) omegatest.Factory {
+// electsItself makes every process trust itself.
+func electsItself(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		return changed{f(h, net, hooks), func() (process.ID, bool) { return net.Self(), true }}
 	}
 }
 
-// ElectsTheDead trusts the same process for ever, even after that has crashed.
-func ElectsTheDead(f omegatest.Factory) omegatest.Factory {
+// electsTheDead trusts the same process for ever, even after that has crashed.
+func electsTheDead(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		part := f(h, net, hooks)
 		var first process.ID
@@ -58,8 +58,8 @@ func ElectsTheDead(f omegatest.Factory) omegatest.Factory {
 	}
 }
 
-// ChangesForEver trusts all processes in turn, each for some five heartbeats.
-func ChangesForEver(f omegatest.Factory) omegatest.Factory {
+// changesForEver trusts all processes in turn, each for some five heartbeats.
+func changesForEver(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		heard, tell := 0, hooks.Heard
 		hooks.Heard = func(from process.ID, p omega.Progress) {
@@ -73,38 +73,38 @@ func ChangesForEver(f omegatest.Factory) omegatest.Factory {
 	}
 }
 
-// IgnoresEpochs does not count recoveries (trap 2: a lost RECOVERED; docs/traps.md). An unstable
+// ignoresEpochs does not count recoveries (trap 2: a lost RECOVERED; docs/traps.md). An unstable
 // process with a small ID is trusted whenever it is up.
-func IgnoresEpochs(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+func ignoresEpochs(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 	return omega.New(net, h.Clock, 1, Config(), hooks)
 }
 
-// Impatient has a time-out that is shorter than the time between two heartbeats, and never grows.
-func Impatient(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+// impatient has a time-out that is shorter than the time between two heartbeats, and never grows.
+func impatient(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 	c := Config()
 	c.Timeout = c.Interval / 2
 	c.Increase, c.MaxTimeout = 0, c.Timeout
 	return omega.New(net, h.Clock, h.Incarnation, c, hooks)
 }
 
-// IgnoresStorage sends heartbeats although its storage hangs (trap 3: a leader that cannot work).
-func IgnoresStorage(f omegatest.Factory) omegatest.Factory {
+// ignoresStorage sends heartbeats although its storage hangs (trap 3: a leader that cannot work).
+func ignoresStorage(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		hooks.Healthy = nil
 		return f(h, net, hooks)
 	}
 }
 
-// HidesProgress sends heartbeats that do not tell how far the process has come (trap 5: the last decision).
-func HidesProgress(f omegatest.Factory) omegatest.Factory {
+// hidesProgress sends heartbeats that do not tell how far the process has come (trap 5: the last decision).
+func hidesProgress(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		hooks.Progress = nil
 		return f(h, net, hooks)
 	}
 }
 
-// IgnoresLag lets a process lead even if it is far behind the others.
-func IgnoresLag(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+// ignoresLag lets a process lead even if it is far behind the others.
+func ignoresLag(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 	c := Config()
 	c.Lag = 0
 	return omega.New(net, h.Clock, h.Incarnation, c, hooks)
@@ -119,16 +119,16 @@ func BeatsTooSoon(f omegatest.Factory) omegatest.Factory {
 	}
 }
 
-// CountsHeads lets a process lead only if a majority hears it, even where other quorums are enough.
-func CountsHeads(f omegatest.Factory) omegatest.Factory {
+// countsHeads lets a process lead only if a majority hears it, even where other quorums are enough.
+func countsHeads(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		hooks.Enough = nil
 		return f(h, net, hooks)
 	}
 }
 
-// IgnoresFitness trusts a process that sends heartbeats, even if it hears no other process (trap 3).
-func IgnoresFitness(f omegatest.Factory) omegatest.Factory {
+// ignoresFitness trusts a process that sends heartbeats, even if it hears no other process (trap 3).
+func ignoresFitness(f omegatest.Factory) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 		return believer{f(h, net, hooks)}
 	}

@@ -61,8 +61,8 @@ func (r matchedRegister) Write(
 	r.Register.Write(k, v, done)
 }
 
-// LateAnswers counts an answer to an earlier round for the operation in flight.
-func LateAnswers() registertest.Factory {
+// lateAnswers counts an answer to an earlier round for the operation in flight.
+func lateAnswers() registertest.Factory {
 	return matched(func(
 		a *matching, from process.ID, m register.Message,
 	) (process.ID, register.Message) {
@@ -82,8 +82,8 @@ func LateAnswers() registertest.Factory {
 	})
 }
 
-// AnyAnswer counts the acknowledgement of a read for the write that follows it.
-func AnyAnswer() registertest.Factory {
+// anyAnswer counts the acknowledgement of a read for the write that follows it.
+func anyAnswer() registertest.Factory {
 	return matched(func(
 		a *matching, from process.ID, m register.Message,
 	) (process.ID, register.Message) {
@@ -95,8 +95,8 @@ func AnyAnswer() registertest.Factory {
 	})
 }
 
-// CountsTwice counts answers instead of processes: two answers of one process are two.
-func CountsTwice() registertest.Factory {
+// countsTwice counts answers instead of processes: two answers of one process are two.
+func countsTwice() registertest.Factory {
 	return matched(func(
 		a *matching, from process.ID, m register.Message,
 	) (process.ID, register.Message) {

@@ -41,16 +41,16 @@ func onAckRead(change func(m register.AckRead) register.AckRead) registertest.Fa
 	})
 }
 
-// ReadIgnored reads ⊥, whatever the answers hold.
-func ReadIgnored() registertest.Factory {
+// readIgnored reads ⊥, whatever the answers hold.
+func readIgnored() registertest.Factory {
 	return onAckRead(func(m register.AckRead) register.AckRead {
 		m.Written, m.Value = register.Round{}, nil
 		return m
 	})
 }
 
-// LowestWins takes the value with the lowest write round of the answers.
-func LowestWins() registertest.Factory {
+// lowestWins takes the value with the lowest write round of the answers.
+func lowestWins() registertest.Factory {
 	return onAckRead(func(m register.AckRead) register.AckRead {
 		if len(m.Value) > 0 {
 			m.Written.Number = 1<<20 - m.Written.Number
@@ -59,8 +59,8 @@ func LowestWins() registertest.Factory {
 	})
 }
 
-// LastWins ignores the write rounds: it takes the value in the answer that came last.
-func LastWins() registertest.Factory {
+// lastWins ignores the write rounds: it takes the value in the answer that came last.
+func lastWins() registertest.Factory {
 	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
 		order := uint64(0)
 		return func(_ process.ID, m register.Message) (register.Message, bool) {
@@ -74,8 +74,8 @@ func LastWins() registertest.Factory {
 	})
 }
 
-// InventsValue returns a value of its own where nothing was written.
-func InventsValue() registertest.Factory {
+// inventsValue returns a value of its own where nothing was written.
+func inventsValue() registertest.Factory {
 	return onAckRead(func(m register.AckRead) register.AckRead {
 		if len(m.Value) == 0 {
 			m.Value, m.Written = register.Value("invented"), register.Round{Number: 1}
@@ -84,8 +84,8 @@ func InventsValue() registertest.Factory {
 	})
 }
 
-// NamelessAbort does not say which round won.
-func NamelessAbort() registertest.Factory {
+// namelessAbort does not say which round won.
+func namelessAbort() registertest.Factory {
 	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
 		return func(_ process.ID, m register.Message) (register.Message, bool) {
 			switch m := m.(type) {
@@ -101,8 +101,8 @@ func NamelessAbort() registertest.Factory {
 	})
 }
 
-// Panics panics when a higher round wins.
-func Panics() registertest.Factory {
+// panics panics when a higher round wins.
+func panics() registertest.Factory {
 	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
 		return func(_ process.ID, m register.Message) (register.Message, bool) {
 			if nack, is := m.(register.NackRead); is {

@@ -61,8 +61,8 @@ func through(
 	})
 }
 
-// CompletesTwice calls done twice.
-func CompletesTwice() registertest.Factory {
+// completesTwice calls done twice.
+func completesTwice() registertest.Factory {
 	return through(func(
 		_ seasons.Host, k register.Round, begin func(register.Round, done), done done,
 	) {
@@ -73,8 +73,8 @@ func CompletesTwice() registertest.Factory {
 	})
 }
 
-// Synchronous commits within the call.
-func Synchronous() registertest.Factory {
+// synchronous commits within the call.
+func synchronous() registertest.Factory {
 	return through(func(_ seasons.Host, _ register.Round, _ func(register.Round, done), done done) {
 		done(nil, true, register.Round{})
 	})
@@ -91,8 +91,8 @@ func DeafToCancel() registertest.Factory {
 	})
 }
 
-// AlwaysAborts aborts every operation. It never breaks agreement.
-func AlwaysAborts() registertest.Factory {
+// alwaysAborts aborts every operation. It never breaks agreement.
+func alwaysAborts() registertest.Factory {
 	return through(func(
 		h seasons.Host, k register.Round, _ func(register.Round, done), done done,
 	) {
@@ -102,8 +102,8 @@ func AlwaysAborts() registertest.Factory {
 	})
 }
 
-// AbortsWithoutReason aborts in every third round although the operation has committed.
-func AbortsWithoutReason() registertest.Factory {
+// abortsWithoutReason aborts in every third round although the operation has committed.
+func abortsWithoutReason() registertest.Factory {
 	return through(func(
 		_ seasons.Host, k register.Round, begin func(register.Round, done), done done,
 	) {
@@ -124,8 +124,8 @@ func Mute() registertest.Factory {
 	})
 }
 
-// RoundByNumber tells rounds apart by their numbers alone: rounds of two processes can be equal.
-func RoundByNumber() registertest.Factory {
+// roundByNumber tells rounds apart by their numbers alone: rounds of two processes can be equal.
+func roundByNumber() registertest.Factory {
 	return through(func(
 		_ seasons.Host, k register.Round, begin func(register.Round, done), done done,
 	) {
@@ -133,8 +133,8 @@ func RoundByNumber() registertest.Factory {
 	})
 }
 
-// EarlyBird sends messages from its constructor.
-func EarlyBird() registertest.Factory {
+// earlyBird sends messages from its constructor.
+func earlyBird() registertest.Factory {
 	return func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {

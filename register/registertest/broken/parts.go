@@ -43,31 +43,31 @@ func part(name, broken, source string, f registertest.Factory, properties ...str
 func plain() []Part {
 	locks := []string{sim.ReadWriteCommit, sim.WriteCommit}
 	half := part("half-quorum", "n/2 of n are a majority, also of an even n",
-		"integer division: async-raft/async-raft#143", HalfQuorum(), locks...)
+		"integer division: async-raft/async-raft#143", halfQuorum(), locks...)
 	half.Assumptions.Processes = 4
 	return []Part{
 		part("forgotten-promise", "the promise is forgotten on recovery", "",
-			ForgottenPromise(), sim.ReadWriteCommit),
+			forgottenPromise(), sim.ReadWriteCommit),
 		part("lost-state", "the state is lost on recovery", "palantir/atlasdb#1508",
-			LostState(), locks...),
-		part("lost-value", "the value is lost on recovery", "", LostValue(), locks...),
+			lostState(), locks...),
+		part("lost-value", "the value is lost on recovery", "", lostValue(), locks...),
 		part("ack-before-force", "the acknowledgement leaves before the force",
-			"robustmq/robustmq#2039, deventlab/d-engine#445", AckBeforeForce(), locks...),
-		part("minority", "a minority is enough", "", Minority(), locks...),
+			"robustmq/robustmq#2039, deventlab/d-engine#445", ackBeforeForce(), locks...),
+		part("minority", "a minority is enough", "", minority(), locks...),
 		half,
-		part("one-reads", "reads are enough with one answer", "", OneReads(), locks...),
-		part("read-ignored", "the value read is ignored", "", ReadIgnored(), sim.WriteCommit),
-		part("lowest-wins", "the lowest write round wins", "", LowestWins(), sim.WriteCommit),
-		part("last-wins", "the last answer wins", "", LastWins(), sim.WriteCommit),
+		part("one-reads", "reads are enough with one answer", "", oneReads(), locks...),
+		part("read-ignored", "the value read is ignored", "", readIgnored(), sim.WriteCommit),
+		part("lowest-wins", "the lowest write round wins", "", lowestWins(), sim.WriteCommit),
+		part("last-wins", "the last answer wins", "", lastWins(), sim.WriteCommit),
 		part("late-answers", "answers are matched by instance only", "luohaha/MyPaxos#18",
-			LateAnswers(), safety()...),
-		part("any-answer", "answers to a read count for a write", "", AnyAnswer(), locks...),
-		part("counts-twice", "each answer counts, also of one process", "", CountsTwice(), locks...),
+			lateAnswers(), safety()...),
+		part("any-answer", "answers to a read count for a write", "", anyAnswer(), locks...),
+		part("counts-twice", "each answer counts, also of one process", "", countsTwice(), locks...),
 		part("round-by-number", "rounds are told apart by their numbers alone", "trap 1",
-			RoundByNumber(), safety()...),
+			roundByNumber(), safety()...),
 		part("deaf-to-restarts", "it does not repeat what a crash took", "Fig. 11 as printed",
-			DeafToRestarts(), stage.Progress),
-		part("chance", "chance decides how many answers are enough", "", Chance(), stage.Deterministic),
+			deafToRestarts(), stage.Progress),
+		part("chance", "chance decides how many answers are enough", "", chance(), stage.Deterministic),
 	}
 }
 
@@ -106,18 +106,18 @@ func paxosWith(own seasons.Own) *seasons.Variant {
 // operations are registers whose operations end in a wrong way.
 func operations() []Part {
 	return []Part{
-		part("completes-twice", "done is called twice", "", CompletesTwice(), stage.DoneOnce),
-		part("synchronous", "done is called at once", "", Synchronous(), stage.DoneLater),
+		part("completes-twice", "done is called twice", "", completesTwice(), stage.DoneOnce),
+		part("synchronous", "done is called at once", "", synchronous(), stage.DoneLater),
 		part("deaf-to-cancel", "done is called after Cancel", "", DeafToCancel(), stage.DoneWanted),
-		part("always-aborts", "it always aborts", "", AlwaysAborts(),
+		part("always-aborts", "it always aborts", "", alwaysAborts(),
 			sim.ReadWriteAbort, stage.NonTriviality),
-		part("aborts-without-reason", "it aborts every third time", "", AbortsWithoutReason(),
+		part("aborts-without-reason", "it aborts every third time", "", abortsWithoutReason(),
 			sim.ReadWriteAbort),
-		part("nameless-abort", "an abort names no round", "", NamelessAbort(), stage.AbortLegality),
+		part("nameless-abort", "an abort names no round", "", namelessAbort(), stage.AbortLegality),
 		part("mute", "it never returns", "", Mute(), stage.NonTriviality, stage.Progress),
-		part("invents-value", "it invents a value", "", InventsValue(), sim.ReadCommit),
-		part("early-bird", "it greets from the constructor", "", EarlyBird(), stage.Constructor),
-		part("panics", "a nack takes the process down", "", Panics(), stage.NoPanic),
+		part("invents-value", "it invents a value", "", inventsValue(), sim.ReadCommit),
+		part("early-bird", "it greets from the constructor", "", earlyBird(), stage.Constructor),
+		part("panics", "a nack takes the process down", "", panics(), stage.NoPanic),
 	}
 }
 
@@ -126,7 +126,7 @@ func operations() []Part {
 func seasonal() []Part {
 	forgetful := part("forgetful-copy", "a copy that forgot answers, in Winter's world",
 		"trap 10; Michael et al., Recovering Shared Objects Without Stable Storage, DISC 2017",
-		ForgetfulCopy(), sim.ReadWriteCommit, sim.WriteCommit)
+		forgetfulCopy(), sim.ReadWriteCommit, sim.WriteCommit)
 	forgetful.Assumptions, forgetful.In = winter(), "winter"
 	stuck := []string{stage.Progress, stage.NonTriviality}
 	all := []Part{forgetful}

@@ -27,25 +27,25 @@ func enough(rule func(reading bool, members, acked int) bool) registertest.Facto
 	}
 }
 
-// Minority commits after one answer.
-func Minority() registertest.Factory {
+// minority commits after one answer.
+func minority() registertest.Factory {
 	return enough(func(_ bool, _, acked int) bool { return acked >= 1 })
 }
 
-// HalfQuorum commits after n/2 answers, which is no majority if n is even.
-func HalfQuorum() registertest.Factory {
+// halfQuorum commits after n/2 answers, which is no majority if n is even.
+func halfQuorum() registertest.Factory {
 	return enough(func(_ bool, members, acked int) bool { return acked >= members/2 })
 }
 
-// OneReads waits for a majority with writes only.
-func OneReads() registertest.Factory {
+// oneReads waits for a majority with writes only.
+func oneReads() registertest.Factory {
 	return enough(func(reading bool, members, acked int) bool {
 		return reading || acked >= process.Majority(members)
 	})
 }
 
-// Chance waits for a majority or for one answer more, by the random order of a map.
-func Chance() registertest.Factory {
+// chance waits for a majority or for one answer more, by the random order of a map.
+func chance() registertest.Factory {
 	return enough(func(_ bool, members, acked int) bool {
 		for more := range map[int]bool{0: true, 1: true} {
 			return acked >= process.Majority(members)+more
@@ -54,9 +54,9 @@ func Chance() registertest.Factory {
 	})
 }
 
-// ForgetfulCopy has the registers of Fig. 5 in Winter: a process that restarts without its state answers as
+// forgetfulCopy has the registers of Fig. 5 in Winter: a process that restarts without its state answers as
 // if it had never promised or written.
-func ForgetfulCopy() registertest.Factory {
+func forgetfulCopy() registertest.Factory {
 	return func(
 		_ seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
@@ -64,8 +64,8 @@ func ForgetfulCopy() registertest.Factory {
 	}
 }
 
-// DeafToRestarts does not repeat a request that a process had received before it crashed.
-func DeafToRestarts() registertest.Factory {
+// deafToRestarts does not repeat a request that a process had received before it crashed.
+func deafToRestarts() registertest.Factory {
 	return func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {

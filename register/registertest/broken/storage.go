@@ -22,15 +22,15 @@ func stored(flaw func(h seasons.Host, d disk) disk) registertest.Factory {
 	}
 }
 
-// ForgottenPromise forgets the promise in a crash, but not the value.
-func ForgottenPromise() registertest.Factory {
+// forgottenPromise forgets the promise in a crash, but not the value.
+func forgottenPromise() registertest.Factory {
 	return stored(func(_ seasons.Host, d disk) disk {
 		return altered{d, func(c *register.Copy) { c.Read = register.Round{} }}
 	})
 }
 
-// LostValue forgets the value in a crash, but not the promise.
-func LostValue() registertest.Factory {
+// lostValue forgets the value in a crash, but not the promise.
+func lostValue() registertest.Factory {
 	return stored(func(_ seasons.Host, d disk) disk {
 		return altered{d, func(c *register.Copy) { c.Written, c.Value = register.Round{}, nil }}
 	})
@@ -49,8 +49,8 @@ func (a altered) Stored(yield func(key uint64, c register.Copy) bool) {
 	})
 }
 
-// LostState forgets everything in a crash.
-func LostState() registertest.Factory {
+// lostState forgets everything in a crash.
+func lostState() registertest.Factory {
 	return stored(func(_ seasons.Host, d disk) disk { return empty{d} })
 }
 
@@ -58,8 +58,8 @@ type empty struct{ disk }
 
 func (empty) Stored(func(key uint64, c register.Copy) bool) {}
 
-// AckBeforeForce answers before the record is durable.
-func AckBeforeForce() registertest.Factory {
+// ackBeforeForce answers before the record is durable.
+func ackBeforeForce() registertest.Factory {
 	return stored(func(h seasons.Host, d disk) disk { return eager{d, h.Clock} })
 }
 

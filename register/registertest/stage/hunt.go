@@ -248,7 +248,7 @@ func (h *hunter) heal() {
 			left = others
 		}
 	}
-	up := h.Up()
+	up := h.up()
 	for _, i := range h.random.Perm(h.assumptions.Processes) {
 		p := process.ID(i + 1)
 		if !h.IsUp(p) && (!suffice(up) || h.random.IntN(2) == 0) {
@@ -257,12 +257,12 @@ func (h *hunter) heal() {
 		}
 	}
 	h.Run(func() bool { return len(h.calls) == 0 })
-	if h.failed() || !suffice(h.Up()) {
+	if h.failed() || !suffice(h.up()) {
 		return
 	}
 	h.demandReturns()
 	for l := range register.Instance(h.instances) {
-		left := h.Up()
+		left := h.up()
 		h.Commit(left[h.random.IntN(len(left))], l+1, Progress)
 		if h.failed() {
 			return
@@ -275,5 +275,5 @@ func (h *hunter) left() []process.ID {
 	if h.assumptions.Recovers {
 		return h.World.All()
 	}
-	return h.Up()
+	return h.up()
 }

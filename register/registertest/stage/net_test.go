@@ -117,5 +117,5 @@ func TestCrashesAreBounded(t *testing.T) {
 	s.assumptions.Recovers = false
 	s.Crash(1)
 	s.Recover(1)
-	require.Equal(t, []process.ID{2, 3}, s.Up())
+	require.Equal(t, []process.ID{2, 3}, s.up())
 }

@@ -99,7 +99,7 @@ func persistence(
 			s.Attempt(last, 1, s.NextRound(last, 1))
 		}
 		s.Run(nil)
-		s.Heal()
+		s.heal()
 	})
 	if c.victim == 0 && (n > 1 || s.property != NoPanic) {
 		return nil

@@ -41,7 +41,7 @@ func random(subject Subject, a conformance.Assumptions, seed uint64, logging boo
 			s.lose(100)
 			pick(d, chances)()
 		}
-		s.Heal()
+		s.heal()
 	})
 	return s
 }

@@ -89,7 +89,7 @@ func (x *searching) run() {
 		}
 		options[choice]()
 	}
-	x.Heal()
+	x.heal()
 }
 
 // options are the choices at one step, the plain one first.

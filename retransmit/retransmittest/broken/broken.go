@@ -43,8 +43,8 @@ func (a above) Deliver(receive handler, restarted func(p process.ID)) {
 	a.Links.Deliver(a.change(receive), restarted)
 }
 
-// GivesUp sends each message at most so many times.
-func GivesUp(times int) retransmittest.Factory {
+// givesUp sends each message at most so many times.
+func givesUp(times int) retransmittest.Factory {
 	return func(
 		net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 	) retransmittest.Links {
@@ -59,9 +59,9 @@ func GivesUp(times int) retransmittest.Factory {
 	}
 }
 
-// NeverAcknowledges acknowledges nothing, so that the others send everything again for ever (trap 7:
+// neverAcknowledges acknowledges nothing, so that the others send everything again for ever (trap 7:
 // retransmission without end; docs/traps.md).
-func NeverAcknowledges(
+func neverAcknowledges(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return Sound(below{net, func(_ process.ID, p retransmit.Packet) (retransmit.Packet, bool) {
@@ -70,8 +70,8 @@ func NeverAcknowledges(
 	}}, clock, incarnation)
 }
 
-// AcknowledgesAnything acknowledges messages that the receiver has rejected. They never come again.
-func AcknowledgesAnything(
+// acknowledgesAnything acknowledges messages that the receiver has rejected. They never come again.
+func acknowledgesAnything(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return above{Sound(net, clock, incarnation), func(receive handler) handler {
@@ -82,8 +82,8 @@ func AcknowledgesAnything(
 	}}
 }
 
-// Invents receives one more message with every tenth, which no process has sent.
-func Invents(
+// invents receives one more message with every tenth, which no process has sent.
+func invents(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return above{Sound(net, clock, incarnation), func(receive handler) handler {
@@ -97,8 +97,8 @@ func Invents(
 	}}
 }
 
-// Misattributes says that all messages come from the process itself.
-func Misattributes(
+// misattributes says that all messages come from the process itself.
+func misattributes(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return above{Sound(net, clock, incarnation), func(receive handler) handler {
@@ -106,8 +106,8 @@ func Misattributes(
 	}}
 }
 
-// IgnoresCancel goes on sending cancelled messages (trap 7).
-func IgnoresCancel(
+// ignoresCancel goes on sending cancelled messages (trap 7).
+func ignoresCancel(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return uncancelled{Sound(net, clock, incarnation)}
@@ -117,8 +117,8 @@ type uncancelled struct{ retransmittest.Links }
 
 func (uncancelled) Cancel(retransmit.Ticket) {}
 
-// Repeats receives duplicates.
-func Repeats(
+// repeats receives duplicates.
+func repeats(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return &repeating{Links: Sound(net, clock, incarnation)}
@@ -146,16 +146,16 @@ func (r *repeating) Receive(from process.ID, packet retransmit.Packet) {
 	}
 }
 
-// SameIncarnation runs every incarnation as the first. After a crash, the process uses message numbers
+// sameIncarnation runs every incarnation as the first. After a crash, the process uses message numbers
 // again that the others have seen (trap 11: incarnations that are not unique).
-func SameIncarnation(
+func sameIncarnation(
 	net process.Net[retransmit.Packet], clock process.Clock, _ process.Incarnation,
 ) retransmittest.Links {
 	return Sound(net, clock, 1)
 }
 
-// HidesRestarts does not report that another process has restarted.
-func HidesRestarts(
+// hidesRestarts does not report that another process has restarted.
+func hidesRestarts(
 	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 ) retransmittest.Links {
 	return discreet{Sound(net, clock, incarnation)}

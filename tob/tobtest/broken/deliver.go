@@ -33,8 +33,8 @@ func frames(batch register.Value) [][]byte {
 	return all
 }
 
-// DeliversTwice delivers the first message of each batch once more at its end.
-func DeliversTwice(v seasons.Variant) seasons.Variant {
+// deliversTwice delivers the first message of each batch once more at its end.
+func deliversTwice(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(_ process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			all := frames(batch)
@@ -43,8 +43,8 @@ func DeliversTwice(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// Drops makes p1 deliver no message that is alone in its batch.
-func Drops(v seasons.Variant) seasons.Variant {
+// drops makes p1 deliver no message that is alone in its batch.
+func drops(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(self process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			if self == 1 && len(frames(batch)) == 1 {
@@ -55,8 +55,8 @@ func Drops(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// Invents delivers one more message after each batch, which no process has broadcast.
-func Invents(v seasons.Variant) seasons.Variant {
+// invents delivers one more message after each batch, which no process has broadcast.
+func invents(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(_ process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			m := tob.Broadcast{Client: tob.Client{Process: 1}, Sequence: 1, Payload: []byte("invented")}
@@ -65,8 +65,8 @@ func Invents(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// Skips leaves out every fifth instance.
-func Skips(v seasons.Variant) seasons.Variant {
+// skips leaves out every fifth instance.
+func skips(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(_ process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			if l%5 != 0 {
@@ -76,8 +76,8 @@ func Skips(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// Reorders makes p1 deliver the messages of a batch in reverse order.
-func Reorders(v seasons.Variant) seasons.Variant {
+// reorders makes p1 deliver the messages of a batch in reverse order.
+func reorders(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(self process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			all := frames(batch)
@@ -89,9 +89,9 @@ func Reorders(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// ReordersAlike makes all processes deliver the messages of a batch in reverse order. Among them are
+// reordersAlike makes all processes deliver the messages of a batch in reverse order. Among them are
 // messages of one client.
-func ReordersAlike(v seasons.Variant) seasons.Variant {
+func reordersAlike(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(_ process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) {
 			all := frames(batch)
@@ -101,8 +101,8 @@ func ReordersAlike(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// Shifts delivers every batch one instance after the position that the callers get.
-func Shifts(v seasons.Variant) seasons.Variant {
+// shifts delivers every batch one instance after the position that the callers get.
+func shifts(v seasons.Variant) seasons.Variant {
 	return delivering(v, func(_ process.ID, sound deliver) deliver {
 		return func(l register.Instance, batch register.Value) { sound(l+1, batch) }
 	})

@@ -40,15 +40,15 @@ func (c changed) BroadcastAll(payloads [][]byte, done tob.Done) (taken int, o to
 	return len(payloads), tob.Outcome{}
 }
 
-// CompletesTwice calls done twice.
-func CompletesTwice() tobtest.By {
+// completesTwice calls done twice.
+func completesTwice() tobtest.By {
 	return changing(func(_ *tob.TOB, call begin, done ends) tob.Outcome {
 		return call(func(o tob.Outcome) { done(o); done(o) })
 	})
 }
 
-// Synchronous calls done before the broadcast has returned.
-func Synchronous() tobtest.By {
+// synchronous calls done before the broadcast has returned.
+func synchronous() tobtest.By {
 	return changing(func(_ *tob.TOB, call begin, done ends) tob.Outcome {
 		o := call(func(tob.Outcome) {})
 		done(o)
@@ -56,9 +56,9 @@ func Synchronous() tobtest.By {
 	})
 }
 
-// ReturnsToo calls done although the broadcast has returned a final outcome. It does so when the next
+// returnsToo calls done although the broadcast has returned a final outcome. It does so when the next
 // message ends.
-func ReturnsToo() tobtest.By {
+func returnsToo() tobtest.By {
 	var late []func()
 	return changing(func(_ *tob.TOB, call begin, done ends) tob.Outcome {
 		o := call(func(o tob.Outcome) {
@@ -75,9 +75,9 @@ func ReturnsToo() tobtest.By {
 	})
 }
 
-// TellsTheDead calls the done of an earlier incarnation of a process, when a message of the next one is
+// tellsTheDead calls the done of an earlier incarnation of a process, when a message of the next one is
 // delivered.
-func TellsTheDead() tobtest.By {
+func tellsTheDead() tobtest.By {
 	type kept struct {
 		incarnation process.Incarnation
 		done        ends
@@ -111,8 +111,8 @@ func (a apart) BroadcastAll(payloads [][]byte, done tob.Done) (taken int, o tob.
 	return a.TOB.BroadcastAll(payloads, a.change(done))
 }
 
-// PlacesAlike gives all messages of a run the position of the first.
-func PlacesAlike() tobtest.By {
+// placesAlike gives all messages of a run the position of the first.
+func placesAlike() tobtest.By {
 	return together(func(done tob.Done) tob.Done {
 		return func(first, count int, o tob.Outcome) {
 			for i := range count {
@@ -122,15 +122,15 @@ func PlacesAlike() tobtest.By {
 	})
 }
 
-// TellsTheFirst calls done only for the first message of a run.
-func TellsTheFirst() tobtest.By {
+// tellsTheFirst calls done only for the first message of a run.
+func tellsTheFirst() tobtest.By {
 	return together(func(done tob.Done) tob.Done {
 		return func(first, _ int, o tob.Outcome) { done(first, 1, o) }
 	})
 }
 
-// TellsTooMany calls done for one message more than were broadcast together.
-func TellsTooMany() tobtest.By {
+// tellsTooMany calls done for one message more than were broadcast together.
+func tellsTooMany() tobtest.By {
 	return together(func(done tob.Done) tob.Done {
 		return func(first, count int, o tob.Outcome) { done(first, count+1, o) }
 	})

@@ -47,42 +47,42 @@ func Parts() []Part {
 	}
 	return []Part{
 		part("delivers-twice", "the first message of a batch is delivered twice", "",
-			DeliversTwice, sim.Validity),
-		part("invents", "it delivers a message that no process has broadcast", "", Invents, sim.Validity),
+			deliversTwice, sim.Validity),
+		part("invents", "it delivers a message that no process has broadcast", "", invents, sim.Validity),
 		part("drops", "p1 does not deliver a message that is alone in its batch", "",
-			Drops, sim.Validity, sim.TotalOrder),
-		part("skips", "every fifth instance is not delivered", "", Skips, sim.TotalOrder),
+			drops, sim.Validity, sim.TotalOrder),
+		part("skips", "every fifth instance is not delivered", "", skips, sim.TotalOrder),
 		part("reorders", "p1 delivers the messages of a batch in reverse order",
-			"", Reorders, sim.TotalOrder),
+			"", reorders, sim.TotalOrder),
 		part("reorders-alike", "all processes deliver the messages of a batch in reverse order", "",
-			ReordersAlike, sim.ClientOrder),
+			reordersAlike, sim.ClientOrder),
 		part("shifts", "messages are delivered one instance after the position that callers are told",
-			"", Shifts, sim.TotalOrder),
+			"", shifts, sim.TotalOrder),
 		part("never-forwards", "messages are not forwarded to the leader",
-			"", NeverForwards, sim.Termination),
+			"", neverForwards, sim.Termination),
 		part("forwards-once", "a FORWARD is sent only once, and may be lost",
-			"", ForwardsOnce, sim.Termination),
+			"", forwardsOnce, sim.Termination),
 		part("leaves-holes", "processes do not learn which instances others have begun", "trap 4",
-			LeavesHoles, sim.Agreement, sim.Termination),
+			leavesHoles, sim.Agreement, sim.Termination),
 		part("turns-forwards", "a FORWARD arrives with the messages of each client in reverse order", "",
-			TurnsForwards, sim.ClientOrder),
+			turnsForwards, sim.ClientOrder),
 		part("climbs", "after an abort, the next round may still be below the one that won",
-			"Figs. 9 and 13 as printed: r := r + n", Climbs, sim.Termination),
+			"Figs. 9 and 13 as printed: r := r + n", climbs, sim.Termination),
 		part("speaks-too-soon", "the constructor sends messages", "", SpeaksTooSoon, tobtest.Silent),
 		part("mute", "consensus never returns", "", Mute, tobtest.NonTriviality, sim.Termination),
-		by("completes-twice", "done is called twice", CompletesTwice(), tobtest.DoneOnce),
+		by("completes-twice", "done is called twice", completesTwice(), tobtest.DoneOnce),
 		by("returns-too", "done is called although the broadcast has returned a final outcome",
-			ReturnsToo(), tobtest.DoneOnce),
+			returnsToo(), tobtest.DoneOnce),
 		by("tells-the-dead", "done of an earlier incarnation is called after a crash",
-			TellsTheDead(), tobtest.DoneOnce),
+			tellsTheDead(), tobtest.DoneOnce),
 		by("places-alike", "all messages of one call get the position of the first",
-			PlacesAlike(), sim.Validity),
+			placesAlike(), sim.Validity),
 		by("tells-the-first", "only the first of the messages of one call gets an outcome",
-			TellsTheFirst(), sim.Termination),
+			tellsTheFirst(), sim.Termination),
 		by("tells-too-many", "done is called for one message more than the call has broadcast",
-			TellsTooMany(), tobtest.DoneOnce),
+			tellsTooMany(), tobtest.DoneOnce),
 		by("synchronous", "done is called before the broadcast has returned",
-			Synchronous(), tobtest.DoneLater),
+			synchronous(), tobtest.DoneLater),
 	}
 }
 
@@ -96,8 +96,8 @@ func over(v seasons.Variant, change func(h *seasons.Host, parts *tob.Parts)) sea
 	return v
 }
 
-// NeverForwards sends no FORWARD. Messages that another process than the leader broadcasts are lost.
-func NeverForwards(v seasons.Variant) seasons.Variant {
+// neverForwards sends no FORWARD. Messages that another process than the leader broadcasts are lost.
+func neverForwards(v seasons.Variant) seasons.Variant {
 	return over(v, func(_ *seasons.Host, parts *tob.Parts) { parts.Net = keeping{parts.Net} })
 }
 
@@ -105,8 +105,8 @@ type keeping struct{ retransmit.Net[tob.Message] }
 
 func (keeping) SSend(process.ID, tob.Message) retransmit.Ticket { return retransmit.Ticket{} }
 
-// ForwardsOnce makes a plain send of each FORWARD. If the link loses it, its messages are lost.
-func ForwardsOnce(v seasons.Variant) seasons.Variant {
+// forwardsOnce makes a plain send of each FORWARD. If the link loses it, its messages are lost.
+func forwardsOnce(v seasons.Variant) seasons.Variant {
 	return over(v, func(_ *seasons.Host, parts *tob.Parts) { parts.Net = once{parts.Net} })
 }
 
@@ -117,8 +117,8 @@ func (n once) SSend(to process.ID, m tob.Message) retransmit.Ticket {
 	return retransmit.Ticket{}
 }
 
-// TurnsForwards reverses the order of each client's messages in a FORWARD.
-func TurnsForwards(v seasons.Variant) seasons.Variant {
+// turnsForwards reverses the order of each client's messages in a FORWARD.
+func turnsForwards(v seasons.Variant) seasons.Variant {
 	return over(v, func(_ *seasons.Host, parts *tob.Parts) { parts.Net = turning{parts.Net} })
 }
 
@@ -157,9 +157,9 @@ func SpeaksTooSoon(v seasons.Variant) seasons.Variant {
 	})
 }
 
-// LeavesHoles hides from a process which instances others have begun. So a new leader does not fill the
+// leavesHoles hides from a process which instances others have begun. So a new leader does not fill the
 // instances that an earlier one has left open (trap 4: holes; docs/traps.md).
-func LeavesHoles(v seasons.Variant) seasons.Variant {
+func leavesHoles(v seasons.Variant) seasons.Variant {
 	detector := v.Omega
 	v.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
@@ -179,9 +179,9 @@ type blind struct{ consensus.Array }
 
 func (blind) Highest() register.Instance { return 0 }
 
-// Climbs hides the round that won from a proposer. After an abort, it only goes on to its next round: r
+// climbs hides the round that won from a proposer. After an abort, it only goes on to its next round: r
 // := r + n of Figs. 9 and 13. It takes many aborts until that is beyond the round that won.
-func Climbs(v seasons.Variant) seasons.Variant {
+func climbs(v seasons.Variant) seasons.Variant {
 	return over(v, func(_ *seasons.Host, parts *tob.Parts) { parts.Consensus = climbing{parts.Consensus} })
 }
 

@@ -13,7 +13,7 @@ import (
 	"paxon/register"
 )
 
-const backupPath = Path + "backup"
+const backupPath = path + "backup"
 
 // Salvage writes a backup from the storage of a stopped replica of the form Memory. The instances below the
 // result are known to be decided.

@@ -20,8 +20,8 @@ const (
 	Tail    journals.Kind = "tail"    // The entries from Request.From on. It needs no quorum.
 )
 
-// Path is the beginning of a request's path. The kind follows.
-const Path = "/journal/"
+// path is the beginning of a request's path. The kind follows.
+const path = "/journal/"
 
 // Request is a call of a replica.
 type Request struct {
@@ -45,7 +45,7 @@ type Reply struct {
 // one that no fault explains.
 func Call(ctx context.Context, c *http.Client, server string, q Request) (reply Reply, err error) {
 	query := url.Values{"ticket": {q.Ticket}, "from": {strconv.Itoa(q.From)}}
-	address := server + Path + string(q.Kind) + "?" + query.Encode()
+	address := server + path + string(q.Kind) + "?" + query.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(q.Command))
 	if err != nil {
 		return Reply{}, err
