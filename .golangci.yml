@@ -1,6 +1,6 @@
 # The yardstick for the source; run it with `go tool -modfile=tools/go.mod golangci-lint run`.
 # What it cannot see (goroutines, map order, what a part uses of the standard library) is in
-# internal/laws.
+# internal/tooling/laws.
 version: "2"
 
 run:
@@ -140,7 +140,7 @@ linters:
             - paxon/seasons$
         seasons:
           list-mode: strict
-          files: ["${config-path}/seasons/**.go", "!**test/*.go", "!**test/broken/*.go", "!$test"]
+          files: ["${config-path}/seasons/**.go", "!**test/*.go", "!$test"]
           allow:
             - $gostd
             - paxon/internal/fixedrand$
@@ -163,18 +163,19 @@ linters:
             - paxon/seasons
         sim:
           list-mode: strict
-          files: ["${config-path}/sim/**.go", "!${config-path}/sim/flawed/*.go", "!**test/*.go", "!$test"]
+          files: ["${config-path}/sim/**.go", "!**test/*.go", "!$test"]
           allow:
             - $gostd
-            - paxon/internal/caption$
+            - paxon/internal/tooling/caption$
             - paxon/internal/claims$
             - paxon/internal/hidden$
             - paxon/internal/ids$
+            - paxon/internal/killboard/flawed$ # Only for sim/replay: see the rule broken.
             - paxon/internal/logtail$
             - paxon/internal/report$
-            - paxon/internal/scope$
+            - paxon/internal/tooling/scope$
             - paxon/internal/steward$
-            - paxon/internal/strict$
+            - paxon/internal/tooling/strict$
             - paxon/internal/traced$
             - paxon/process$
             - paxon/retransmit$
@@ -210,7 +211,11 @@ linters:
           files: ["${config-path}/draw/**.go", "!$test"]
           allow: [$gostd, paxon/internal/traced$, paxon/process$, paxon/register$, paxon/sim$, paxon/sim/tell$]
         hosts:
-          files: ["${config-path}/wire/**.go", "${config-path}/node/**.go", "!$test"]
+          files:
+            - "${config-path}/wire/**.go"
+            - "${config-path}/node/**.go"
+            - "${config-path}/internal/durable/*.go"
+            - "!$test"
           deny:
             - {pkg: paxon/sim, desc: "the real host knows nothing of the simulated one"}
             - {pkg: paxon/bench, desc: "nothing points up"}
@@ -237,9 +242,9 @@ linters:
             - paxon/kv$
         broken:
           files:
-            - "!${config-path}/**/broken/*.go"
-            - "!${config-path}/killboard/**.go"
-            - "!${config-path}/sim/flawed/*.go"
+            - "!${config-path}/internal/killboard/*.go"
+            - "!${config-path}/internal/killboard/broken*/*.go"
+            - "!${config-path}/internal/killboard/flawed/*.go"
             - "!${config-path}/sim/replay/*.go" # Replays them by name.
             - "!${config-path}/explore/setting/*.go" # Searches them by name.
             - "!${config-path}/teach/**.go" # Learners break them.
@@ -248,20 +253,7 @@ linters:
             - "!${config-path}/command/**.go"
             - "!$test"
           deny:
-            - {pkg: paxon/killboard, desc: &broken "what is broken on purpose is for tests, the kill board and cmd"}
-            - {pkg: paxon/sim/flawed, desc: *broken}
-            - {pkg: paxon/register/registertest/broken, desc: *broken}
-            - {pkg: paxon/consensus/consensustest/broken, desc: *broken}
-            - {pkg: paxon/leader/leadertest/broken, desc: *broken}
-            - {pkg: paxon/omega/omegatest/broken, desc: *broken}
-            - {pkg: paxon/retransmit/retransmittest/broken, desc: *broken}
-            - {pkg: paxon/tob/tobtest/broken, desc: *broken}
-            - {pkg: paxon/seasons/table/tabletest/broken, desc: *broken}
-            - {pkg: paxon/machine/machinetest/broken, desc: *broken}
-            - {pkg: paxon/internal/slips, desc: *broken}
-            - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
-            - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}
-            - {pkg: paxon/examples/coded/broken, desc: *broken}
+            - {pkg: paxon/internal/killboard, desc: "what is broken on purpose is for tests and commands"}
         bbolt:
           files: ["!${config-path}/examples/bank/*.go"]
           deny:
@@ -281,21 +273,22 @@ linters:
             - "!${config-path}/machine/machinetest/*.go" # Checks a program's model with Porcupine.
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.
-            - "!${config-path}/internal/closing/*.go" # Only tests, which open each public type.
+            - "!${config-path}/internal/harness/closing/*.go" # Only tests, which open each public type.
             - "!${config-path}/internal/span/*_test.go" # Gives a server its logger.
+            - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
-            - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
+            - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/lasting/*.go" # Travels with the logger of a host.
-            - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
+            - "!${config-path}/internal/tooling/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
             - "!${config-path}/internal/origin/*.go" # Keeps files, for node and machine.
-            - "!${config-path}/internal/outcomes/*.go" # Only tests, which give node a file system.
+            - "!${config-path}/internal/harness/outcomes/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
-            - "!${config-path}/internal/ownership/*.go" # Only tests, which give node a file system.
+            - "!${config-path}/internal/harness/ownership/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
-            - "!${config-path}/internal/smalldisk/*.go" # A file system for tests of node/storage.
-            - "!${config-path}/internal/walk/*.go" # Handles the files of package nodetest.
+            - "!${config-path}/internal/harness/smalldisk/*.go" # A file system for tests of node/storage.
+            - "!${config-path}/internal/harness/walk/*.go" # Handles the files of package nodetest.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.
             - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.
             - "!${config-path}/tob/frame/frame_test.go" # Checks frames against both codecs.
@@ -414,13 +407,14 @@ linters:
         linters: [errcheck]
         text: \.Close. is not checked
       # An analyzer is a variable by the convention of go/analysis, and a law is a table.
-      - path: ^internal/laws/
+      - path: ^internal/tooling/laws/
         linters: [gochecknoglobals]
-      - path-except: ^(process|retransmit|omega|leader|register|consensus|tob|seasons|sim)/
+      - path-except: "^(process|retransmit|omega|leader|register|consensus|tob|seasons|sim|internal/tooling/stage\
+          |internal/killboard/(flawed|broken(retransmit|omega|leader|register|consensus|tob|table)))/"
         linters: [forbidigo]
         text: comes from process
       # Only the libraries report the outcome of a call to a program.
-      - path-except: ^(client|kv|machine|node)/
+      - path-except: ^(client|kv|machine|node|internal/durable|internal/killboard/broken(machine|ordered|survey))/
         linters: [forbidigo]
         text: take wait\.Cause
       - path: _test\.go$

@@ -13,7 +13,7 @@ import (
 	"syscall"
 
 	"paxon/bench/internal/fulldisk"
-	"paxon/internal/launch"
+	"paxon/internal/tooling/launch"
 	"paxon/process"
 )
 

@@ -14,7 +14,7 @@ import (
 	"paxon/bench/internal/fulldisk"
 	"paxon/bench/internal/gauge"
 	"paxon/bench/internal/journal"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/process"
 )
 

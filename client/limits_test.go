@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 	"paxon/tob"
 )
 

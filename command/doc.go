@@ -15,8 +15,9 @@
 //	command/internal/cli       what these packages share
 //	command/internal/operate   flags and help of the commands that package command/serve has too
 //	command/internal/shell     the root command, mistakes in a command line, signals, exit statuses
-//	cmd/paxon/*                clusters on this machine, random runs, torture, and folders of violations;
-//	                           other programs may use them
+//	command/internal/simulate  random runs; command/internal/violation writes the folder of a violation
+//	command/torture            faults on real processes; the judge of the etcd example uses it too
+//	cmd/paxon/cluster          clusters on this machine; the examples use it too
 //
 // For js/wasm this package is only a Main that answers the teaching page. The files of the commands have the
 // build constraint !js, which keeps their dependencies out of the browser.

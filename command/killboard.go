@@ -8,7 +8,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/killboardcmd"
 	"paxon/command/internal/shell"
-	"paxon/killboard"
+	"paxon/internal/killboard"
 )
 
 func newKillboardCommand() *cobra.Command {

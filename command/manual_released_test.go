@@ -5,7 +5,7 @@ package command
 import (
 	"testing"
 
-	"paxon/internal/builds"
+	"paxon/internal/harness/builds"
 )
 
 func TestTheCommandLinesOfTheLastReleaseParse(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/manual"
+	"paxon/internal/harness/manual"
 )
 
 // placeholder matches a value that the reader or the shell fills in, such as FILE or $p.

@@ -8,10 +8,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
 	"paxon/command/internal/torturecmd"
+	"paxon/command/torture"
 	"paxon/node"
 	"paxon/sim/liar"
 )

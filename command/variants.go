@@ -15,7 +15,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
 	"paxon/command/internal/simcmd"
-	"paxon/internal/grid"
+	"paxon/internal/tooling/grid"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim/costs"

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/shell"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
-	"paxon/sim/flawed"
 )
 
 // A broken variant may pass a checker whose bounds are too small. The verdict must then name each part that

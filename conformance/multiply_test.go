@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 )
 
 func TestALayerEndsOnceMessagesMultiply(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 
 	"paxon/internal/hidden"
 	"paxon/internal/logtail"
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/sim"
 )
 

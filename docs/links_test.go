@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/manual"
+	"paxon/internal/harness/manual"
 )
 
 func TestLinks(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/builds"
+	"paxon/internal/harness/builds"
 )
 
 // declared has the names of public packages as a page writes them: package.Name and Type.Member.
@@ -51,6 +51,13 @@ func (d declared) add(owner *ast.Ident, names ...*ast.Ident) {
 	}
 }
 
+// addMembers leaves out unexported types. A page that writes net.Send means a variable, and no type net.
+func (d declared) addMembers(owner *ast.Ident, names ...*ast.Ident) {
+	if owner.IsExported() {
+		d.add(owner, names...)
+	}
+}
+
 func (d declared) addFile(file *ast.File) {
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch n := n.(type) {
@@ -61,14 +68,14 @@ func (d declared) addFile(file *ast.File) {
 		case *ast.TypeSpec:
 			d.add(file.Name, n.Name)
 			for _, member := range membersOf(n.Type) {
-				d.add(n.Name, member.Names...)
+				d.addMembers(n.Name, member.Names...)
 			}
 		case *ast.FuncDecl:
-			owner := file.Name
-			if n.Recv != nil {
-				owner = typeName(n.Recv.List[0].Type)
+			if n.Recv == nil {
+				d.add(file.Name, n.Name)
+			} else {
+				d.addMembers(typeName(n.Recv.List[0].Type), n.Name)
 			}
-			d.add(owner, n.Name)
 		}
 		return false
 	})

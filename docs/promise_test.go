@@ -13,8 +13,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/builds"
-	"paxon/internal/child"
+	"paxon/internal/harness/builds"
+	"paxon/internal/tooling/child"
 )
 
 // userModule is a module outside the tree, so it can import no internal package of Paxon.

@@ -42,8 +42,8 @@ func readProperties(t *testing.T) (all []property, rows definitions) {
 	t.Helper()
 	rows = definitions{}
 	others := []string{
-		"bench", "examples", "tools", "internal/walk", "internal/scope",
-		"teach", "internal/lockstep", // A lab prints the meaning beside each name.
+		"bench", "examples", "tools", "internal/harness/walk", "internal/tooling/scope",
+		"teach", "internal/tooling/lockstep", // A lab prints the meaning beside each name.
 	}
 	require.NoError(t, fs.WalkDir(os.DirFS(".."), ".", func(file string, d fs.DirEntry, err error) error {
 		switch {
@@ -60,7 +60,7 @@ func readProperties(t *testing.T) (all []property, rows definitions) {
 			for _, m := range defined.FindAllStringSubmatch(text, -1) {
 				rows[[2]string{dir, words(m[1])}] = words(strings.ReplaceAll(m[2], "//", ""))
 			}
-		} else if strings.HasPrefix(dir, "cmd/") {
+		} else if strings.HasPrefix(dir, "command/torture") {
 			for _, m := range quoted.FindAllStringSubmatch(text, -1) {
 				all = append(all, property{name: m[1], dir: dir})
 			}
@@ -106,11 +106,14 @@ func constants(t *testing.T, dir, text string) (all []property) {
 	return all
 }
 
+// depth counts the folders above a package. The kill board only groups packages, so it does not count.
+func depth(dir string) int { return strings.Count(strings.Replace(dir, "/killboard/", "/", 1), "/") }
+
 // explain returns the meaning of a property, and the package that defines it. A code means the same in all
 // packages. The shortest path then has its definition, and the others refer to it.
 func (rows definitions) explain(p property) (meaning, dir string) {
 	for _, key := range slices.SortedFunc(maps.Keys(rows), func(a, b [2]string) int {
-		return cmp.Or(strings.Count(a[0], "/")-strings.Count(b[0], "/"), cmp.Compare(a[0], b[0]))
+		return cmp.Or(depth(a[0])-depth(b[0]), cmp.Compare(a[0], b[0]))
 	}) {
 		if key[1] == p.name && (key[0] == p.dir || coded.MatchString(p.name)) &&
 			!strings.HasPrefix(rows[key], "as ") {

@@ -7,9 +7,9 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // Trap 1 needs one round on each side of a restart.

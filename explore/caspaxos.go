@@ -54,7 +54,7 @@ func (a Asked) calls() bool { return !a.Collect && !a.GoOn && !a.Fill && !a.chan
 // changes says whether the request is to change the membership.
 func (a Asked) changes() bool { return a.Target != nil || a.Proposers != nil }
 
-// Over makes the CASPaxos that is searched from the sound one, as the gallery of package broken does.
+// Over makes the CASPaxos that is searched from the sound one, as package brokencaspaxos does.
 type Over func(on caspaxostest.Base) caspaxostest.Factory
 
 // Sound is the sound CASPaxos itself.

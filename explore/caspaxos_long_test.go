@@ -9,7 +9,7 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 // The properties reach the same states without the reduction dead. They also do without self, if no process

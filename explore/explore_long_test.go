@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"paxon/explore"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 func TestPinned(t *testing.T) {

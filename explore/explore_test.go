@@ -12,11 +12,11 @@ import (
 	"paxon/draw"
 	"paxon/explore"
 	"paxon/explore/setting"
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 var rewrite = flag.Bool("rewrite", false, "draw the figure anew")

@@ -10,7 +10,7 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 // The other tests replay the schedules of these searches. Here the searches find them again.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/seasons"

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	consensusbroken "paxon/consensus/consensustest/broken"
 	"paxon/explore"
-	"paxon/internal/sweep"
-	registerbroken "paxon/register/registertest/broken"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokenconsensus"
+	"paxon/internal/killboard/brokenregister"
 	"paxon/seasons"
 	"paxon/sim/replay"
 )
@@ -20,7 +20,7 @@ import (
 // brokenVariants has each broken register and consensus in its composition, under the name of the part.
 func brokenVariants(t *testing.T) (all []seasons.Variant) {
 	t.Helper()
-	for _, p := range registerbroken.Parts() {
+	for _, p := range brokenregister.Parts() {
 		if p.Name == "chance" { // It is not deterministic, so two searches of it cannot be compared.
 			continue
 		}
@@ -32,7 +32,7 @@ func brokenVariants(t *testing.T) (all []seasons.Variant) {
 		}
 		all = append(all, v)
 	}
-	for _, p := range consensusbroken.Parts() {
+	for _, p := range brokenconsensus.Parts() {
 		v, err := replay.In(nil).Variant(p.In)
 		require.NoError(t, err)
 		v.Name, v.Registers, v.Consensus = "consensus/"+p.Name, p.Registers, p.Factory

@@ -7,7 +7,7 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 // switches are the reductions without one each. Symmetry has a test of its own.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 func TestAThirdIncarnationMustNotAnswer(t *testing.T) {

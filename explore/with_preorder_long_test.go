@@ -8,10 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/quorum"
 	"paxon/seasons/generalized"
 	"paxon/seasons/quorums"
-	"paxon/sim/flawed"
 )
 
 // Two of three acceptors are a fast quorum, so a command may be chosen despite a collision. Each wrong choice

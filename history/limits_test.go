@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"paxon/history"
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 )
 
 func TestEmptyEntriesTakeLittleMemory(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/machine/image"
 	"paxon/machine/state"
-	"paxon/node/durable"
 	"paxon/seasons"
 	"paxon/tob"
 )

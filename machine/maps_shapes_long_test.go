@@ -14,8 +14,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/child"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/tooling/child"
 )
 
 // The types are drawn as source, because package reflect can neither embed an unexported type nor call a

@@ -22,11 +22,11 @@ import (
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/durable"
+	"paxon/internal/harness/sweep"
 	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
-	"paxon/node/durable"
 	"paxon/node/nodetest"
 	"paxon/process"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/smalldisk"
+	"paxon/internal/harness/smalldisk"
 	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node/nodetest"

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/nodetest"

@@ -16,7 +16,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/proxy"
+	"paxon/internal/tooling/proxy"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/tob"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/smalldisk"
+	"paxon/internal/harness/smalldisk"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"

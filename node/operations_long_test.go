@@ -21,9 +21,9 @@ import (
 	"paxon/tob"
 )
 
-// These steps break a rule of the manual or an assumption of a variant, so internal/walk leaves them out.
-// A row plays on three processes, and returns those that its cells are about. These serve with nothing lost,
-// or each says the words of the cell.
+// These steps break a rule of the manual or an assumption of a variant, so internal/harness/walk leaves them
+// out. A row plays on three processes, and returns those that its cells are about. These serve with nothing
+// lost, or each says the words of the cell.
 func TestOperationsOfTheFiveVariants(t *testing.T) {
 	const (
 		serves   = ""

@@ -12,8 +12,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/node"
-	"paxon/node/durable"
 	"paxon/node/internal/digest"
 	"paxon/node/nodetest"
 	"paxon/process"

@@ -16,8 +16,8 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/node"
-	"paxon/node/durable"
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/register"

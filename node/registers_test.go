@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/caspaxos"
-	"paxon/internal/proxy"
+	"paxon/internal/tooling/proxy"
 	"paxon/process"
 )
 

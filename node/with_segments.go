@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"paxon/internal/curable"
+	"paxon/internal/durable"
 	"paxon/node/disks"
-	"paxon/node/durable"
 	"paxon/node/link"
 	"paxon/node/memory"
 	"paxon/node/storage"

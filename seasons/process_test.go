@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"

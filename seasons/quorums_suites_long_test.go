@@ -5,7 +5,7 @@ package seasons_test
 import (
 	"testing"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 func TestSuitesGoByQuorums(t *testing.T) {

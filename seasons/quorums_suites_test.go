@@ -6,11 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenomega"
 	"paxon/leader"
 	"paxon/leader/leadertest"
 	"paxon/omega"
 	"paxon/omega/omegatest"
-	"paxon/omega/omegatest/broken"
 	"paxon/register/registertest"
 	"paxon/seasons"
 	"paxon/sim"
@@ -46,6 +46,6 @@ func broadcastConforms(t *testing.T, v seasons.Variant, seeds int, layers ...str
 	a := tobtest.Assumed(v, 4)
 	a.Seeds, a.Lags, a.Layers = seeds, true, layers
 	tobtest.Run(t, func() seasons.Variant { return v }, a)
-	omegatest.Run(t, broken.Sound, a)
+	omegatest.Run(t, brokenomega.Sound, a)
 	leadertest.Run(t, func(h seasons.Host, o omega.Part) leader.Leader { return v.Leader(h, o) }, a)
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/consensus"
-	"paxon/internal/compositions"
+	"paxon/internal/harness/compositions"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"

@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 func aimed(c sim.Config) sim.Config {

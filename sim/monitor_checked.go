@@ -1,6 +1,6 @@
 package sim
 
-import "paxon/internal/scope"
+import "paxon/internal/tooling/scope"
 
 // checks records that the checks of some properties run. Each check calls it beside its condition.
 func (p *Properties) checks(properties ...string) { p.checked.Value.Add(properties...) }

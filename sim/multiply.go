@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 )
 

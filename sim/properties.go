@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"

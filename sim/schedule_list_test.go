@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 	"paxon/sim"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 )

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // The teaching page opens the schedule of a violation as a session, which must show that violation.

@@ -9,10 +9,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // TestHunt finds each flaw, with the observations that contradict each other.

@@ -7,11 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/tob"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 	"paxon/retransmit"
 )

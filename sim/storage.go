@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"reflect"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 )
 

@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // numbers is a record and a message.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"paxon/internal/caption"
+	"paxon/internal/tooling/caption"
 	"paxon/internal/traced"
 	"paxon/omega"
 	"paxon/process"

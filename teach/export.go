@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"paxon/draw"
-	"paxon/internal/slide"
+	"paxon/internal/tooling/slide"
 	"paxon/sim"
 	"paxon/teach/scene"
 )

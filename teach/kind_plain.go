@@ -5,11 +5,11 @@ import (
 	"fmt"
 	"strings"
 
-	"paxon/internal/testfile"
+	"paxon/internal/killboard/flawed"
+	"paxon/internal/tooling/testfile"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/sim/tell"
 	"paxon/teach/scene"
 )

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 )
 
 // rulesAgainstMistakes has, for each broken CASPaxos, the words of the panel that rule it out.
@@ -57,7 +57,7 @@ func mistakesBeyondThePanel() map[string][]string {
 // A new mistake in the gallery may show a rule that the panel lacks. A shorter rule may let an old one in.
 func TestEachMistakeOfCASPaxosBreaksARule(t *testing.T) {
 	var gallery, judged []string
-	for _, part := range broken.Parts() {
+	for _, part := range brokencaspaxos.Parts() {
 		gallery = append(gallery, part.Name)
 	}
 	for mistake, words := range rulesAgainstMistakes() {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/slide"
+	"paxon/internal/tooling/slide"
 	"paxon/teach"
 	"paxon/teach/scene"
 	"paxon/teach/stories"

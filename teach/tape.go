@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 	"paxon/register"
 )

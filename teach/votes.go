@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"paxon/internal/caption"
+	"paxon/internal/tooling/caption"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"

@@ -11,8 +11,8 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"paxon/internal/output"
 	"paxon/internal/text"
+	"paxon/internal/tooling/output"
 )
 
 //go:embed *.csv

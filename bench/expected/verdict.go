@@ -6,7 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"paxon/internal/grid"
+	"paxon/internal/tooling/grid"
 )
 
 // Verdict says whether something came as expected.

@@ -8,7 +8,7 @@ import (
 	"paxon/bench"
 	"paxon/bench/figures/model"
 	"paxon/bench/plot"
-	"paxon/internal/grid"
+	"paxon/internal/tooling/grid"
 )
 
 // Chart is a picture with its measured values.

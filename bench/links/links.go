@@ -5,8 +5,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"paxon/internal/bandwidth"
-	"paxon/internal/proxy"
+	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/proxy"
 )
 
 // queueBytes is how many bytes of a connection wait for its bandwidth, besides those in the sockets.

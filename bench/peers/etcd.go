@@ -16,7 +16,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"paxon/bench"
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 )
 
 // etcdSystem is etcd/raft with a driver of our own, since the library has none; README.md says what is in

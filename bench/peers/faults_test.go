@@ -9,7 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"paxon/bench"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // TestFaults has each driver hand over, start again on its log, and lose its leader behind a link. Package

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"paxon/bench"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // line is one measurement with all that is needed to understand it alone, as a line of --json.

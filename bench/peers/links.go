@@ -13,8 +13,8 @@ import (
 	"paxon/bench"
 	"paxon/bench/plot"
 	"paxon/examples/coded"
-	"paxon/internal/bandwidth"
-	"paxon/internal/grid"
+	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/grid"
 	"paxon/seasons/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 )
 
 // Links of 80 Mbit/s carry 10 MB/s.

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // publishedFile has the run of README and docs/benchmarks.md. Its path begins at the root of a clone.

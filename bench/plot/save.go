@@ -13,7 +13,7 @@ import (
 	"gonum.org/v1/plot/vg/vgimg"
 	"gonum.org/v1/plot/vg/vgsvg"
 
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // Style says how pictures are drawn. The zero Style is for a screen: 800 pixels wide, with a title.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/internal/grid"
+	"paxon/internal/tooling/grid"
 )
 
 // operating says how to follow the advice.

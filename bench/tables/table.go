@@ -8,8 +8,8 @@ import (
 
 	"paxon/bench"
 	"paxon/bench/plot"
-	"paxon/internal/grid"
 	"paxon/internal/text"
+	"paxon/internal/tooling/grid"
 )
 
 // Source says where the values of a row come from.

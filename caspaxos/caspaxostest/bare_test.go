@@ -9,7 +9,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/caspaxos/caspaxostest"
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -32,7 +32,7 @@ func (*alone) Stored(process.Space, func(uint64, process.Record) bool) {}
 func TestBareIgnoresEmptyPackets(t *testing.T) {
 	host := &alone{}
 	h := seasons.Host{Net: host, Incarnation: 1, Clock: host, Store: host}
-	p := broken.NeverRemoves(caspaxostest.Bare)(h, caspaxos.DefaultOptions(), caspaxos.Setting{
+	p := brokencaspaxos.NeverRemoves(caspaxostest.Bare)(h, caspaxos.DefaultOptions(), caspaxos.Setting{
 		Initial: caspaxos.Initial(host.All()), Rand: rand.New(rand.NewPCG(0, 0)),
 	})
 	require.Equal(t, caspaxos.Pending, p.Read("k", func(caspaxos.Outcome) {}))

@@ -8,9 +8,9 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/conformance"
-	"paxon/internal/layers"
 	"paxon/internal/logtail"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/layers"
+	"paxon/internal/tooling/scope"
 	"paxon/seasons"
 	"paxon/sim"
 )

@@ -5,7 +5,7 @@ package caspaxostest_test
 import (
 	"testing"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 func TestOurs(t *testing.T) { ours(t, sweep.Size(100, 500)) }

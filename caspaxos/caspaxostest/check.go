@@ -10,7 +10,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/conformance"
 	"paxon/history/keys"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 )
 
 // The names of the properties: those of package caspaxos, and others of the suite.

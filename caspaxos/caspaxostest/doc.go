@@ -42,5 +42,5 @@
 // Each process draws its waits from a stream of its own, so that other choices of a run do not change them.
 // In half of the runs all processes share one stream, so that their waits coincide.
 //
-// Package broken has what the suite must catch.
+// Package internal/killboard/brokencaspaxos has what the suite must catch.
 package caspaxostest

@@ -8,7 +8,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/conformance"
 	"paxon/history/keys"
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"

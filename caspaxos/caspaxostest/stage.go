@@ -7,7 +7,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/conformance"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"

@@ -8,7 +8,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/history/keys"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"

@@ -10,8 +10,8 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
-	"paxon/internal/coordinator"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/coordinator"
 	"paxon/register/registertest"
 	"paxon/sim"
 )

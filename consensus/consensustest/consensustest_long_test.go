@@ -8,7 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 )

@@ -7,8 +7,8 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
-	coded "paxon/examples/coded/broken"
 	"paxon/examples/quepaxa"
+	"paxon/internal/killboard/brokencoded"
 	"paxon/register/registertest"
 	"paxon/seasons"
 	"paxon/seasons/fall"
@@ -64,7 +64,7 @@ func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
 
 // The consensus of these variants is sound, and their registers are not.
 func TestTakesTheRegistersOfTheVariant(t *testing.T) {
-	for _, season := range []seasons.Season{coded.ByRound(), coded.Majority()} {
+	for _, season := range []seasons.Season{brokencoded.ByRound(), brokencoded.Majority()} {
 		v := compose(t, season)
 		a := registertest.Assumptions(v, 5, 0)
 		a.Layers = []string{conformance.Script}

@@ -22,5 +22,5 @@
 // If Assumptions.Within relaxes seasons.NoRounds, a propose may commit in any round, and none needs to abort.
 // If it relaxes seasons.NoProposes, nothing runs, and the error says so.
 //
-// Package broken has consensus with one flaw each, which the suite must find.
+// Package internal/killboard/brokenconsensus has consensus with one flaw each, which the suite must find.
 package consensustest

@@ -8,8 +8,8 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
+	"paxon/internal/tooling/stage"
 	"paxon/register/registertest"
-	"paxon/register/registertest/stage"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 )

@@ -18,8 +18,8 @@
 //
 // Say write(r, v) commits, and all higher rounds write v. By RS1, k copies of any read quorum have
 // acknowledged that write. Each still has its share of v, from round r or a higher one. Every other value has
-// a lower round. So by RS3 the read returns v. This is WC. Package broken has the season without RS1, and
-// without the second sentence of RS3.
+// a lower round. So by RS3 the read returns v. This is WC. Package internal/killboard/brokencoded has the
+// season without RS1, and without the second sentence of RS3.
 //
 // Assumptions: stable storage, and (n + k) / 2 correct acceptors of n, rounded up. With k = 3 that is 4 of 5,
 // where plain Paxos needs 3. SHA-256 has no collision that a proposer meets.

@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"paxon/internal/builds"
+	"paxon/internal/harness/builds"
 )
 
 // The last release runs version 1, and this one version 2.

@@ -9,12 +9,12 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/caspaxos/caspaxostest"
-	"paxon/caspaxos/caspaxostest/broken"
 	"paxon/explore"
 	"paxon/history/keys"
+	"paxon/internal/killboard/brokencaspaxos"
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/seasons"
-	"paxon/sim/flawed"
 )
 
 // Kinds are the words of Setting.Changes.
@@ -57,7 +57,7 @@ func (s Setting) caspaxos() (explore.Model, error) {
 // of paxos.
 func (s Setting) changing() (v seasons.Variant, over explore.Over, err error) {
 	if name, isBroken := strings.CutPrefix(s.Variant, flawed.Prefix); isBroken {
-		p, err := broken.ByName(name)
+		p, err := brokencaspaxos.ByName(name)
 		return seasons.Paxos(), explore.Over(p.Over), err
 	}
 	v, err = s.Catalog.ByName(s.Variant)

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"paxon/explore"
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/tob"
 )
 

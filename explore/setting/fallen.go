@@ -6,7 +6,7 @@ import (
 
 	"paxon/caspaxos/caspaxostest"
 	"paxon/explore"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 // Fallen is a search that finds a violation.

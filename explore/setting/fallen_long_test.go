@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"paxon/explore/setting"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // CI takes every third search.

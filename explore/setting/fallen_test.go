@@ -8,7 +8,7 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 // soon says whether a search finds its violation in a moment.

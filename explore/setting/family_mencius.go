@@ -1,8 +1,8 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofMencius has the searches of Mencius. Without an election, no process revokes the instance of another.

@@ -1,8 +1,8 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons/raft"
-	"paxon/sim/flawed"
 )
 
 // ofRaft has the searches of Raft. A round is a term. No timer fires, so only Ω makes a process stand.

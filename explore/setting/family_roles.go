@@ -1,8 +1,8 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofRoles are searches with separate roles. With heartbeats, a client asks for a response that is overdue,

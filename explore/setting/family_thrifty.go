@@ -1,8 +1,8 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofThrifty has the searches of thrifty, hash and told. The first two widen only where timers fire. As a

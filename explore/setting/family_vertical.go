@@ -1,8 +1,8 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofVertical has the searches of Vertical Paxos. Of two processes, each leader is the only member of its

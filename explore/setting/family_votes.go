@@ -2,7 +2,7 @@ package setting
 
 import (
 	"paxon/consensus/votes"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/flawed"
 )
 
 func ofVotes() []Row {

@@ -11,8 +11,8 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/internal/sweep"
-	"paxon/sim/flawed"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/flawed"
 )
 
 // Each broken Byzantine variant falls after the known number of choices. The sound variant does not allow

@@ -5,8 +5,8 @@ import (
 	"embed"
 	"strings"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofLiars are the searches of the Byzantine variants.

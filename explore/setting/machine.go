@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"paxon/explore"
-	"paxon/machine/machinetest/broken"
-	"paxon/sim/flawed"
+	"paxon/internal/killboard/brokenmachine"
+	"paxon/internal/killboard/flawed"
 	"paxon/sim/replay"
 )
 
@@ -40,7 +40,7 @@ func (s Setting) machine() (m explore.Model, err error) {
 		Durable: s.Machine != memory, Buffered: s.Machine == buffered,
 		Crashes: s.Crashes, Recoveries: s.Recoveries,
 	}
-	for _, p := range broken.Parts() {
+	for _, p := range brokenmachine.Parts() {
 		if s.Variant == flawed.Prefix+p.Name && !p.Change.Liars {
 			s.Variant, b.Change = "paxos", p.Change
 		}

@@ -1,9 +1,9 @@
 package setting
 
 import (
+	"paxon/internal/killboard/flawed"
 	"paxon/machine/machinetest/rig"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // ofMachines are the searches of replicated machines.

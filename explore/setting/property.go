@@ -2,7 +2,7 @@ package setting
 
 import (
 	"paxon/explore"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/machine/machinetest/rig"
 	"paxon/machine/survey/surveytest"
 	"paxon/sim"

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/killboard/brokensurvey"
+	"paxon/internal/killboard/flawed"
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
-	"paxon/machine/survey/surveytest/broken"
 	"paxon/process"
 	"paxon/seasons"
-	"paxon/sim/flawed"
 	"paxon/sim/replay"
 )
 
@@ -19,7 +19,7 @@ func (s Setting) composition() (seasons.Variant, error) {
 	if len(s.Reads) == 0 {
 		return v, err
 	}
-	for _, p := range broken.Parts() {
+	for _, p := range brokensurvey.Parts() {
 		if s.Variant == flawed.Prefix+p.Name {
 			return p.Variant, nil
 		}

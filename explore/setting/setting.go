@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"paxon/explore"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"paxon/explore/setting"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 func TestTable(t *testing.T) {

@@ -1,5 +1,5 @@
 // Package dirs tells whether a directory is empty, whose it is, and what its file system offers.
 //
 //	Implements   Contents, Reserved; Owner, CheckOwner; Room, Undelegated
-//	Used by      whatever needs an empty directory; node/disks, node/durable and node/memory
+//	Used by      whatever needs an empty directory; node/disks, internal/durable and node/memory
 package dirs

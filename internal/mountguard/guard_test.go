@@ -7,8 +7,8 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/internal/mountguard"
-	"paxon/node/durable"
 )
 
 func put(fs vfs.FS, token string) error { return durable.Replace(fs, "token", []byte(token)) }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 )
 
 func TestASmallTextTakesLittleMemory(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 )
 
 func TestRefusedInLittleMemory(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/builds"
+	"paxon/internal/harness/builds"
 	"paxon/internal/ports"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/allocated"
+	"paxon/internal/harness/allocated"
 	"paxon/kv"
 	"paxon/kv/kvtest"
 	"paxon/kv/redis"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/layers"
+	"paxon/internal/tooling/layers"
 	"paxon/leader"
 	"paxon/omega"
 	"paxon/omega/failover"

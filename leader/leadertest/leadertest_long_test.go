@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokenleader"
 	"paxon/leader"
 	"paxon/leader/leadertest"
-	"paxon/leader/leadertest/broken"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
@@ -20,7 +20,7 @@ import (
 
 func TestSound(t *testing.T) { variantsConform(t, sweep.Sample(catalog.Variants()[2:], 3)) }
 
-func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+func TestBroken(t *testing.T) { partsFail(t, brokenleader.Parts()[2:]) }
 
 func TestSoundAtLength(t *testing.T) {
 	a := conformance.CrashRecovery()

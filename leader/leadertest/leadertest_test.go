@@ -7,9 +7,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenleader"
 	"paxon/leader"
 	"paxon/leader/leadertest"
-	"paxon/leader/leadertest/broken"
 	"paxon/omega"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -42,10 +42,10 @@ func variantsConform(t *testing.T, variants []catalog.Entry) {
 	}
 }
 
-func TestFirstPartsFail(t *testing.T) { partsFail(t, broken.Parts()[:2]) }
+func TestFirstPartsFail(t *testing.T) { partsFail(t, brokenleader.Parts()[:2]) }
 
 // partsFail shows that the suite catches parts of the gallery, each in a property that it breaks.
-func partsFail(t *testing.T, parts []broken.Part) {
+func partsFail(t *testing.T, parts []brokenleader.Part) {
 	t.Helper()
 	for _, part := range parts {
 		t.Run(part.Name, func(t *testing.T) {

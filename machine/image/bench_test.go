@@ -12,7 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // BenchmarkBesideALog writes and removes b.N MiB, as an image and as a plain file. It reports how long the

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/machine/state"
-	"paxon/node/durable"
 	"paxon/register"
 )
 

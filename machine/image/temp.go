@@ -8,8 +8,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/durable"
 	"paxon/internal/wait"
-	"paxon/node/durable"
 )
 
 // temp is a file that is being written. Its first error stays.

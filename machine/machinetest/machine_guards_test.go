@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/slips"
+	"paxon/internal/killboard/slips"
 	"paxon/machine"
 	"paxon/machine/machinetest"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/slips"
+	"paxon/internal/killboard/slips"
 	"paxon/machine/machinetest"
 	"paxon/machine/state"
 	"paxon/tob"

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"paxon/conformance"
-	"paxon/internal/layers"
 	"paxon/internal/logtail"
+	"paxon/internal/tooling/layers"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/sim"

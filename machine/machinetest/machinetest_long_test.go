@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokenmachine"
 	"paxon/machine/machinetest"
-	"paxon/machine/machinetest/broken"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -56,14 +56,15 @@ func TestRunsMakeAllMarks(t *testing.T) {
 
 // CI takes one steward.
 func TestBrokenStewardsFall(t *testing.T) {
-	stewards := slices.DeleteFunc(broken.Parts(), func(p broken.Part) bool { return !p.Change.Joins })
+	lacksJoins := func(p brokenmachine.Part) bool { return !p.Change.Joins }
+	stewards := slices.DeleteFunc(brokenmachine.Parts(), lacksJoins)
 	for _, p := range stewards[:sweep.Size(1, len(stewards))] {
 		t.Run(p.Name, func(t *testing.T) { falls(t, p.Change, conformance.Seeds, p.Properties[0]) })
 	}
 }
 
 func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
-	for _, p := range broken.Parts() {
+	for _, p := range brokenmachine.Parts() {
 		if p.Change.Joins { // TestBrokenStewardsFall has these.
 			continue
 		}

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenmachine"
 	"paxon/machine/machinetest"
-	"paxon/machine/machinetest/broken"
 	"paxon/machine/machinetest/rig"
 	"paxon/machine/replica"
 	"paxon/machine/state"
@@ -117,7 +117,7 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 	if change.Joins { // The pinned runs of a broken steward, as on the kill board.
 		a.Links, a.Aim = sim.PlainLinks, sim.AimNone
 	}
-	err := machinetest.Check(broken.Part{Change: change}.Variant(), change, a)
+	err := machinetest.Check(brokenmachine.Part{Change: change}.Variant(), change, a)
 	require.Contains(t, conformance.Properties(err), property)
 }
 

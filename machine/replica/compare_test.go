@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/tob"

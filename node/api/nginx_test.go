@@ -17,9 +17,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/child"
-	"paxon/internal/launch"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/child"
+	"paxon/internal/tooling/launch"
 	"paxon/tob"
 )
 

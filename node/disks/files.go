@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"paxon/internal/dirs"
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // namespace has the calls of os.Root whose order matters between a writer and a reader.

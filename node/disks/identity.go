@@ -13,7 +13,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // The versions of everything that this package stores.

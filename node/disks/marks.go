@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // This file keeps a block or a fence readable while NFS replaces it by two renames. "Marks" in the package

@@ -14,8 +14,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/durable"
 	"paxon/node/disks"
-	"paxon/node/durable"
 	"paxon/process"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/dirs"
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // Format makes a set of empty segments in a directory, which it creates if necessary. It writes every page,

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 	"paxon/process"
 )
 

@@ -12,8 +12,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/durable"
 	"paxon/internal/wait"
-	"paxon/node/durable"
 	"paxon/process"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 	"paxon/process"
 )
 

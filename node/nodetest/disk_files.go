@@ -6,7 +6,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // Create implements vfs.FS.

@@ -7,7 +7,7 @@ import (
 	"syscall"
 	"time"
 
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 	"paxon/internal/wait"
 	"paxon/process"
 )

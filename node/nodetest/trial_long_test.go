@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/node/nodetest"
 )
 

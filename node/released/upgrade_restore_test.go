@@ -18,9 +18,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	local "paxon/cmd/paxon/cluster"
-	"paxon/internal/builds"
-	"paxon/internal/child"
+	"paxon/internal/harness/builds"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/child"
 )
 
 // A state machine takes the steps of docs/recovery.md: "A majority is lost", then "A machine is lost".

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 	"paxon/tob"
 )
 

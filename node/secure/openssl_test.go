@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 	"paxon/node/secure"
 )
 

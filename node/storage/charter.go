@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 	"paxon/process"
 )
 

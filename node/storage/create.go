@@ -9,7 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/dirs"
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // stagingName is the folder in which Create builds a directory.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // One file of a directory is damaged in any way. Then all content is still there, or an error names the

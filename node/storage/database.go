@@ -8,7 +8,7 @@ import (
 	"strings"
 	"syscall"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // Releases up to commit 2528be8a have the rows in a database of Pebble, in history/. This build cannot read

@@ -9,7 +9,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // category is what the file system's statistics count our writes under.

@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/smalldisk"
+	"paxon/internal/harness/smalldisk"
 	"paxon/register"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 	"paxon/register"
 )
 

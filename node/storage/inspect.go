@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // Inspect returns the error that Open would return for the identity of a directory. It writes nothing, takes

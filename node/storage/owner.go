@@ -6,8 +6,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/durable"
 	"paxon/internal/owner"
-	"paxon/node/durable"
 )
 
 // owner is this process with its directory.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // pageBytes is the least that the operating system writes to the disk.

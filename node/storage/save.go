@@ -8,7 +8,7 @@ import (
 	"io"
 	"os"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // Database is the index of the history as releases up to commit 2528be8a have it: a database of Pebble, whose

@@ -3,7 +3,7 @@ package storage
 import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // tokenName is a file in the folder of the log. It has the Lot of the last start there, so it dates a copy.

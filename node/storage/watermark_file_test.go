@@ -14,7 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 // toldNewest is what the file of the newest segment says.

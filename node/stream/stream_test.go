@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 	"paxon/node/memory"
 	"paxon/node/rows"
 	"paxon/node/stream"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/omega"
 	"paxon/omega/failover"
 	"paxon/process"

@@ -8,9 +8,9 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
-	"paxon/internal/layers"
 	"paxon/internal/logtail"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/layers"
+	"paxon/internal/tooling/suite"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokenomega"
 	"paxon/omega"
 	"paxon/omega/omegatest"
-	"paxon/omega/omegatest/broken"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -19,12 +19,12 @@ import (
 
 func TestSound(t *testing.T) { variantsConform(t, sweep.Sample(catalog.Variants()[2:], 3)) }
 
-func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+func TestBroken(t *testing.T) { partsFail(t, brokenomega.Parts()[2:]) }
 
 func TestSoundAtLength(t *testing.T) {
 	for _, a := range []conformance.Assumptions{conformance.CrashRecovery(), conformance.Votes()} {
 		a.Lags = true
-		omegatest.Run(t, broken.Sound, a)
+		omegatest.Run(t, brokenomega.Sound, a)
 	}
 }
 
@@ -34,7 +34,7 @@ func TestFailover(t *testing.T) {
 		a := conformance.CrashRecovery()
 		a.Processes, a.Seeds, a.Lags, a.Failover = processes, 30, true, sim.AllSeeds
 		omegatest.Run(t, func(h seasons.Host, net process.Net[omega.Heartbeat], k omega.Hooks) omega.Part {
-			c := broken.Config()
+			c := brokenomega.Config()
 			if net.Self() != earlier {
 				c.Failover, c.Tick = omega.ByDoubt, time.Millisecond
 			}

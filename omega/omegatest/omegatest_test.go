@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenomega"
 	"paxon/omega"
 	"paxon/omega/omegatest"
-	"paxon/omega/omegatest/broken"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -19,7 +19,7 @@ import (
 // of makes the detector of a variant.
 func of(v seasons.Variant) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		return v.Omega(h, net, broken.Config(), hooks)
+		return v.Omega(h, net, brokenomega.Config(), hooks)
 	}
 }
 
@@ -45,10 +45,10 @@ func variantsConform(t *testing.T, variants []catalog.Entry) {
 	}
 }
 
-func TestFirstPartsFail(t *testing.T) { partsFail(t, broken.Parts()[:2]) }
+func TestFirstPartsFail(t *testing.T) { partsFail(t, brokenomega.Parts()[:2]) }
 
 // partsFail shows that the suite catches parts of the gallery, each in a property that it breaks.
-func partsFail(t *testing.T, parts []broken.Part) {
+func partsFail(t *testing.T, parts []brokenomega.Part) {
 	t.Helper()
 	for _, part := range parts {
 		t.Run(part.Name, func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestDeterministic(t *testing.T) {
 	err := omegatest.Check(
 		func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
 			built++
-			c := broken.Config()
+			c := brokenomega.Config()
 			c.Interval += time.Duration(built)
 			return omega.New(net, h.Clock, h.Incarnation, c, hooks)
 		}, conformance.Assumptions{Seeds: 1})

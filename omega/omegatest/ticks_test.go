@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/ticking"
+	"paxon/internal/harness/ticking"
 	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/process"

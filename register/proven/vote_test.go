@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/proven"

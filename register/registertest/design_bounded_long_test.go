@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/tooling/stage"
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/registertest"
-	"paxon/register/registertest/stage"
 	"paxon/retransmit"
 	"paxon/seasons"
 )

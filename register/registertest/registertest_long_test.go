@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // Paxos gets the whole suite, in CI with fewer seeds. The other variants get few seeds, and in CI shorter

@@ -6,7 +6,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/suite"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"

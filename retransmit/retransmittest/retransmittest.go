@@ -7,8 +7,8 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
-	"paxon/internal/layers"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/layers"
+	"paxon/internal/tooling/suite"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"

@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenretransmit"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/retransmit/retransmittest"
-	"paxon/retransmit/retransmittest/broken"
 )
 
 func TestSound(t *testing.T) {
@@ -21,14 +21,14 @@ func TestSound(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			retransmittest.Run(t, broken.Sound, a)
+			retransmittest.Run(t, brokenretransmit.Sound, a)
 		})
 	}
 }
 
 // TestBroken shows that the suite catches every part of the gallery, in the property it breaks.
 func TestBroken(t *testing.T) {
-	for _, part := range broken.Parts() {
+	for _, part := range brokenretransmit.Parts() {
 		t.Run(part.Name, func(t *testing.T) {
 			t.Parallel()
 			a := conformance.CrashRecovery()
@@ -72,7 +72,7 @@ func TestEqualMessagesMustAllArrive(t *testing.T) {
 	err := retransmittest.Check(func(
 		net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
 	) retransmittest.Links {
-		return byContent{broken.Sound(net, clock, incarnation)}
+		return byContent{brokenretransmit.Sound(net, clock, incarnation)}
 	}, conformance.Assumptions{Layers: []string{conformance.Script}})
 	require.Equal(t, []string{retransmittest.Delivery}, conformance.Properties(err))
 	require.ErrorContains(t, err, "the same content")

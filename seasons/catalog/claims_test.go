@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/compositions"
+	"paxon/internal/harness/compositions"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 )

@@ -7,8 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/compositions"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/compositions"
+	"paxon/internal/harness/sweep"
 	"paxon/seasons/catalog"
 )
 

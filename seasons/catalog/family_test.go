@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
-	"paxon/internal/compositions"
+	"paxon/internal/harness/compositions"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/compositions"
+	"paxon/internal/harness/compositions"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"

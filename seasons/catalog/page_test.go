@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/compositions"
+	"paxon/internal/harness/compositions"
 	"paxon/machine/survey"
 	"paxon/process"
 	"paxon/seasons"

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/process"
 	"paxon/seasons/catalog"
 )

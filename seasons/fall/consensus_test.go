@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/consensus"
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"

@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/suite"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/tooling/suite"
 	"paxon/seasons"
 	"paxon/seasons/internal/seasontest"
 	"paxon/sim"

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/explore"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
-	"paxon/sim/flawed"
 )
 
 // search visits all states of consensus on one region. Package explore/setting has the searches with three.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/suite"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/tooling/suite"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/nodetest"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/history"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/suite"
 	"paxon/seasons"
 	"paxon/sim"
 	"paxon/tob/tobtest"

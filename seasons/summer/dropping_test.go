@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/consensus"
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"

@@ -5,13 +5,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/fake"
+	"paxon/internal/harness/fake"
+	"paxon/internal/killboard/flawed"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/winter"
-	"paxon/sim/flawed"
 )
 
 // group is the registers of four processes, of which at most one is faulty. The test moves each message by

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // file writes a schedule in which the property of a broken composition falls.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/examples/coded/broken"
+	"paxon/internal/killboard/brokencoded"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim"
@@ -20,7 +20,8 @@ import (
 // between its two answers.
 func TestWhyBlamesNoSoundCopy(t *testing.T) {
 	says := regexp.MustCompile(`\. (p\d) reported what round (\S+) had written.*, but the read did not`)
-	for processes, season := range map[int]seasons.Season{4: broken.ByRound(), 5: broken.Majority()} {
+	bySize := map[int]seasons.Season{4: brokencoded.ByRound(), 5: brokencoded.Majority()}
+	for processes, season := range bySize {
 		v, err := seasons.Compose(season)
 		require.NoError(t, err)
 		run := sim.DefaultConfig(v, processes)

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/sim/tell"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"paxon/internal/caption"
 	"paxon/internal/logtail"
+	"paxon/internal/tooling/caption"
 	"paxon/internal/traced"
 	"paxon/sim"
 )

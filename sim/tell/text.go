@@ -1,7 +1,7 @@
 package tell
 
 import (
-	"paxon/internal/caption"
+	"paxon/internal/tooling/caption"
 	"paxon/internal/traced"
 	"paxon/register"
 )

@@ -8,8 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/sim/tell"
 )
 
@@ -36,7 +36,8 @@ func violations(t *testing.T, name string, plain bool, most int) (traces [][]sim
 		}
 		traces = append(traces, trace)
 	}
-	require.NotEmpty(t, traces, "raise the Seeds of %s, as go test -tags long ./sim/flawed says", name)
+	require.NotEmpty(t, traces,
+		"raise the Seeds of %s, as go test -tags long ./internal/killboard/flawed says", name)
 	return traces
 }
 

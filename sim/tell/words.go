@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"paxon/internal/caption"
+	"paxon/internal/tooling/caption"
 )
 
 // Words is a vocabulary. The zero value acts as Paper.

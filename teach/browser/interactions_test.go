@@ -7,7 +7,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // Runs to begin with.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // flaws lists the texts below a size, the targets below 44 px, and the labels that lie on each other. The

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 const collision = "story=fast-coordinated&step=4&of=9"

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 )
 
 // Engine is a WebAssembly program that calls wasm.Serve.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"paxon/internal/dirs"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // CheckFolder returns an error unless Write takes dir: a new name, an empty folder, or one that Write made.

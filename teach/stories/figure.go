@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/slide"
+	"paxon/internal/tooling/slide"
 	"paxon/teach"
 	"paxon/teach/scene"
 )

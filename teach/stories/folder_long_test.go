@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/teach"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/suite"
 	"paxon/process"
 	"paxon/sim"
 )

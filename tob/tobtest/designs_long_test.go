@@ -9,7 +9,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokentob"
+	"paxon/internal/killboard/flawed"
 	"paxon/leader"
 	"paxon/omega"
 	"paxon/omega/omegatest"
@@ -18,9 +20,7 @@ import (
 	"paxon/seasons/fall"
 	"paxon/seasons/spring"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/tob/tobtest"
-	"paxon/tob/tobtest/broken"
 )
 
 // steadySeed is the first seed whose run is steady: see sim.Throughput.
@@ -125,8 +125,8 @@ func TestASequencerMayNeedMoreTimersThanTheSearchFires(t *testing.T) {
 
 func TestTimersExcuseNoPartThatDeliversNothing(t *testing.T) {
 	for name, v := range map[string]seasons.Variant{
-		"mute":              broken.Mute(seasons.Paxos()),
-		"mute with a timer": broken.Mute(fallWith(t, lingering(1, time.Millisecond))),
+		"mute":              brokentob.Mute(seasons.Paxos()),
+		"mute with a timer": brokentob.Mute(fallWith(t, lingering(1, time.Millisecond))),
 		"lingers an hour":   fallWith(t, lingering(1, time.Hour)),
 	} {
 		require.ErrorContains(t, checkLayer(v, conformance.Exhaustive), tobtest.NonTriviality, name)

@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/seasons/mencius"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 func hasty(t *testing.T) seasons.Variant {

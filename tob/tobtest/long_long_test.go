@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"

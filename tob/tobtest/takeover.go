@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/suite"
+	"paxon/internal/tooling/suite"
 	"paxon/leader"
 	"paxon/process"
 	"paxon/sim"

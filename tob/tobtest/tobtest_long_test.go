@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/internal/suite"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
+	"paxon/internal/killboard/brokentob"
+	"paxon/internal/tooling/suite"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob/tobtest"
-	"paxon/tob/tobtest/broken"
 )
 
 // CI takes each season alone, the default, and every fourth of the other mixes.
@@ -31,7 +31,7 @@ func TestSound(t *testing.T) {
 }
 
 // CI takes every third part. The test of package killboard has all.
-func TestBroken(t *testing.T) { partsFail(t, sweep.Sample(broken.Parts()[2:], 3)) }
+func TestBroken(t *testing.T) { partsFail(t, sweep.Sample(brokentob.Parts()[2:], 3)) }
 
 // CI takes the default, with five processes.
 func TestSoundAtLength(t *testing.T) {
@@ -52,7 +52,7 @@ func TestSoundAtLength(t *testing.T) {
 // TestExhaustive shows which of the gallery a search finds that has no schedule given.
 func TestExhaustive(t *testing.T) {
 	var found []string
-	for _, part := range broken.Parts() {
+	for _, part := range brokentob.Parts() {
 		a := conformance.CrashRecovery()
 		a.Layers = []string{conformance.Exhaustive}
 		if slices.ContainsFunc(conformance.Properties(part.Check(a)), part.Breaks) {

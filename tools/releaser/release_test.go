@@ -59,7 +59,7 @@ func main() { println("small/teach") }
 library: Copyright Somebody */
 -- teach/page/package-lock.json --
 {"packages": {"": {}, "node_modules/library": {}, "node_modules/tool": {"dev": true}}}
--- internal/laws/testdata/src/small/inside/inside.go --
+-- internal/tooling/laws/testdata/src/small/inside/inside.go --
 package inside
 -- nested/go.mod --
 module small/nested
@@ -226,7 +226,7 @@ func TestRelease(t *testing.T) {
 		"nested/nested.go": `const template = "import \"small.example/paxon/v2/command\""
 
 const requirement = "module small.example/paxon/v2\n\nrequire small.example/paxon/v2 v2.0.0\n"`,
-		"internal/laws/testdata/src/small.example/paxon/v2/inside/inside.go": "package inside",
+		"internal/tooling/laws/testdata/src/small.example/paxon/v2/inside/inside.go": "package inside",
 	} {
 		assert.Contains(t, released[name].text, want, name)
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // gallery is where a test has packages that are called like those of the module.
-const gallery = "internal/laws/testdata/src/"
+const gallery = "internal/tooling/laws/testdata/src/"
 
 // placeholder stands for the path of a release in docs.
 var placeholder = regexp.MustCompile(`\bMODULE\b`)

@@ -12,7 +12,7 @@ import (
 	"time"
 	"unicode"
 
-	"paxon/node/durable"
+	"paxon/internal/durable"
 )
 
 const head = `{"paxonBenchFormat":1}`

@@ -18,7 +18,7 @@ import (
 
 	"paxon/bench"
 	"paxon/bench/internal/identities"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 var (

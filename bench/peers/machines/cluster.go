@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/bench"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/internal/wait"
 )
 

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/bandwidth"
-	"paxon/internal/grid"
+	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/grid"
 	"paxon/seasons/catalog"
 	"paxon/tob"
 )

@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 	"paxon/internal/wait"
 )
 

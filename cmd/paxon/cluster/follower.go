@@ -16,7 +16,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"paxon/client"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/tob"

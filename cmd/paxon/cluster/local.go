@@ -17,9 +17,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/client"
-	"paxon/internal/launch"
+	"paxon/internal/durable"
 	"paxon/internal/ports"
-	"paxon/node/durable"
+	"paxon/internal/tooling/launch"
 	"paxon/process"
 	"paxon/seasons"
 )

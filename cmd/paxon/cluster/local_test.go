@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/launch"
+	"paxon/internal/tooling/launch"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"

@@ -11,7 +11,7 @@ import (
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/node/backup"
 )
 

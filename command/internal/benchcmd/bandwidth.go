@@ -5,7 +5,7 @@ import (
 
 	"paxon/bench"
 	"paxon/command/internal/cli"
-	"paxon/internal/bandwidth"
+	"paxon/internal/tooling/bandwidth"
 )
 
 // planBandwidths reads the rates of the links. Of all variants, it leaves out those that bypass the links.

@@ -3,7 +3,7 @@ package benchcmd
 import (
 	"io"
 
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // results prints figures or tables, one after the other, as text or as lines of JSON. With a file, the

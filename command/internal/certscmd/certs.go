@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/node/secure"
 	"paxon/node/secure/credentials"
 )

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/output"
 	"paxon/internal/text"
+	"paxon/internal/tooling/output"
 	"paxon/node/secure"
 	"paxon/node/secure/credentials"
 	"paxon/process"

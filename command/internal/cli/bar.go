@@ -7,8 +7,8 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"paxon/internal/terminal"
 	"paxon/internal/text"
+	"paxon/internal/tooling/terminal"
 )
 
 // Bar shows progress on a terminal, and nothing elsewhere. The zero Bar shows nothing. Failures to draw it

@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
-	"paxon/internal/launch"
+	"paxon/internal/tooling/launch"
 	"paxon/process"
 	"paxon/seasons"
 )

@@ -9,8 +9,8 @@ import (
 	"paxon/client"
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/clientcmd"
-	"paxon/internal/grid"
-	"paxon/internal/terminal"
+	"paxon/internal/tooling/grid"
+	"paxon/internal/tooling/terminal"
 	"paxon/process"
 	"paxon/seasons"
 )

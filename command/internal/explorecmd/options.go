@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/cmd/paxon/violation"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/violation"
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/process"
 	"paxon/sim"
 	"paxon/sim/replay"

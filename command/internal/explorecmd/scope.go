@@ -9,7 +9,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/explore"
 	"paxon/explore/setting"
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/seasons"
 	"paxon/sim"
 	"paxon/sim/replay"

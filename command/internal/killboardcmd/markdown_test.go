@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
-	"paxon/killboard"
+	"paxon/internal/killboard"
 )
 
 func TestMarkdownNamesTheCheckersThatKill(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"paxon/conformance"
-	"paxon/internal/grid"
-	"paxon/killboard"
+	"paxon/internal/killboard"
+	"paxon/internal/tooling/grid"
 )
 
 // printTable prints a board for people.

@@ -12,7 +12,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"paxon/command/internal/cli"
-	"paxon/killboard"
+	"paxon/internal/killboard"
 )
 
 // Options are the flags of paxon killboard.

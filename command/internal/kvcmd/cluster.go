@@ -19,11 +19,11 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
-	"paxon/internal/launch"
+	"paxon/internal/durable"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/launch"
 	"paxon/kv/host"
 	"paxon/node"
-	"paxon/node/durable"
 	"paxon/seasons/catalog"
 )
 

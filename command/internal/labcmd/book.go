@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 )
 
 // book writes the rows of a class while it is graded. They keep the order of the submissions, because

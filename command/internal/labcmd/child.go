@@ -5,7 +5,7 @@ import (
 	"os"
 	"os/exec"
 
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 )
 
 // goEnvironment keeps the temporary files of the go command in a directory, because a killed one leaves them.

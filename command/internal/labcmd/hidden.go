@@ -14,7 +14,7 @@ import (
 
 	"paxon/command/internal/labcmd/meter"
 	"paxon/command/internal/labcmd/project"
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 	"paxon/teach/labs"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/tools/go/analysis"
 
-	"paxon/internal/laws"
+	"paxon/internal/tooling/laws"
 )
 
 // brokenLaws has a line for each place at which the part breaks a law. The part must compile.

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/teach/labs"
 	"paxon/teach/page"
 )

@@ -15,7 +15,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/labcmd/meter"
 	"paxon/command/internal/labcmd/project"
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
 )

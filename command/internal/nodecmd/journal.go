@@ -6,7 +6,7 @@ import (
 	"net"
 	"net/http"
 
-	"paxon/cmd/paxon/torture/journal"
+	"paxon/command/torture/journal"
 	"paxon/node"
 )
 

@@ -8,10 +8,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/cmd/paxon/cluster"
-	"paxon/cmd/paxon/torture/journal"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/nodecmd"
 	"paxon/command/internal/shell"
+	"paxon/command/torture/journal"
 	"paxon/node"
 )
 

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/node/secure"
 )
 

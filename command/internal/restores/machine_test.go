@@ -11,8 +11,8 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/durable"
 	"paxon/machine"
-	"paxon/node/durable"
 	"paxon/tob"
 )
 

@@ -18,7 +18,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/smalldisk"
+	"paxon/internal/harness/smalldisk"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"

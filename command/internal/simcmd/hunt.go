@@ -14,8 +14,8 @@ import (
 
 	"github.com/schollz/progressbar/v3"
 
-	"paxon/cmd/paxon/simulate"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/simulate"
 	"paxon/sim"
 )
 

@@ -7,16 +7,16 @@ import (
 	"strings"
 	"time"
 
-	"paxon/cmd/paxon/simulate"
-	"paxon/cmd/paxon/violation"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/simulate"
+	"paxon/command/internal/violation"
 	"paxon/internal/codable"
-	"paxon/internal/scope"
-	"paxon/machine/machinetest/broken"
+	"paxon/internal/killboard/brokenmachine"
+	"paxon/internal/killboard/flawed"
+	"paxon/internal/tooling/scope"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/sim/liar"
 	"paxon/sim/replay"
 )
@@ -73,8 +73,8 @@ func (o *Options) refusal(v seasons.Variant) error {
 }
 
 // brokenMachine is the broken replica that the variant names, nil if it names none.
-func (o *Options) brokenMachine() *broken.Part {
-	for _, p := range broken.Parts() {
+func (o *Options) brokenMachine() *brokenmachine.Part {
+	for _, p := range brokenmachine.Parts() {
 		if o.Variant == flawed.Prefix+p.Name {
 			return &p
 		}

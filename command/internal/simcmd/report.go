@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"paxon/cmd/paxon/simulate"
-	"paxon/internal/grid"
+	"paxon/command/internal/simulate"
+	"paxon/internal/tooling/grid"
 	"paxon/sim"
 )
 

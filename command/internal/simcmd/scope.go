@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/scope"
+	"paxon/internal/tooling/scope"
 	"paxon/sim"
 )
 

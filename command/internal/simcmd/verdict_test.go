@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/cmd/paxon/simulate"
+	"paxon/command/internal/simulate"
 	"paxon/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/course"
+	"paxon/internal/tooling/course"
 	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach"

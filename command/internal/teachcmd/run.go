@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/course"
+	"paxon/internal/tooling/course"
 	"paxon/teach/page"
 )
 

@@ -8,12 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/unicode"
 
-	"paxon/cmd/paxon/violation"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/violation"
 	"paxon/examples/weighted"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/teach"
 )
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/killboard/flawed"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
-	"paxon/sim/flawed"
 	"paxon/teach"
 )
 

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
-	"paxon/internal/bandwidth"
+	"paxon/command/torture"
+	"paxon/internal/tooling/bandwidth"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/cmd/paxon/torture"
+	"paxon/command/torture"
 )
 
 func TestNoRowOrSumContradictsTheVerdict(t *testing.T) {

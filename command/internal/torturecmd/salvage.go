@@ -9,7 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"paxon/cmd/paxon/torture/journal"
+	"paxon/command/torture/journal"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/process"

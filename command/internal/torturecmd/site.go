@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 
 	"paxon/cmd/paxon/cluster"
-	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
-	"paxon/internal/bandwidth"
+	"paxon/command/torture"
+	"paxon/internal/tooling/bandwidth"
 	"paxon/process"
 )
 

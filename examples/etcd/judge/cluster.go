@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"paxon/cmd/paxon/torture"
+	"paxon/command/torture"
 	"paxon/internal/ports"
-	"paxon/internal/proxy"
+	"paxon/internal/tooling/proxy"
 	"paxon/node/disks"
 	"paxon/process"
 )

@@ -10,10 +10,10 @@ import (
 
 	"paxon/examples/etcd/program"
 	"paxon/examples/etcd/server"
+	"paxon/internal/killboard/flawed"
 	"paxon/node"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
-	"paxon/sim/flawed"
 )
 
 // isProcess reports whether the arguments are those with which a cluster starts a process.

@@ -17,9 +17,9 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/durable"
 	"paxon/internal/wait"
 	"paxon/kv"
-	"paxon/node/durable"
 	"paxon/node/storage"
 )
 

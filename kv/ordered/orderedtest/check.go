@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"paxon/conformance"
-	"paxon/internal/layers"
+	"paxon/internal/tooling/layers"
 	"paxon/kv"
 	"paxon/kv/ordered/internal/items"
 )

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenordered"
 	"paxon/kv/ordered/orderedtest"
-	"paxon/kv/ordered/orderedtest/broken"
 )
 
 func TestSound(t *testing.T) {
@@ -21,7 +21,7 @@ func TestSound(t *testing.T) {
 
 // TestBroken shows that each broken engine violates its own property, and no other.
 func TestBroken(t *testing.T) {
-	for _, p := range broken.Parts() {
+	for _, p := range brokenordered.Parts() {
 		err := orderedtest.Check(p.Change, conformance.Assumptions{Seeds: 20})
 		assert.Equal(t, p.Properties, conformance.Properties(err), p.Name)
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"paxon/conformance"
-	"paxon/internal/layers"
 	"paxon/internal/logtail"
+	"paxon/internal/tooling/layers"
 	"paxon/seasons"
 	"paxon/sim"
 )

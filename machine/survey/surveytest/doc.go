@@ -12,5 +12,5 @@
 // Random runs have the faults of sim.Storm. Besides, clocks differ in rate by up to 8 %, and processes are
 // stopped. A stopped process serves reads before it notices any timer or message.
 //
-// Package broken has the reads that these checks must find.
+// Package internal/killboard/brokensurvey has the reads that these checks must find.
 package surveytest

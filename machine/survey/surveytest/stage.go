@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/strict"
+	"paxon/internal/tooling/strict"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/output"
+	"paxon/internal/tooling/output"
 	"paxon/node/secure"
 	"paxon/process"
 )

@@ -2,7 +2,7 @@ package tabletest
 
 import (
 	"paxon/conformance"
-	"paxon/internal/layers"
+	"paxon/internal/tooling/layers"
 )
 
 // Seeds is how many random runs Check does by default.

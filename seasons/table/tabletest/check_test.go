@@ -8,10 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokentable"
 	"paxon/process"
 	"paxon/seasons/table"
 	"paxon/seasons/table/tabletest"
-	"paxon/seasons/table/tabletest/broken"
 )
 
 func TestFewRandomRuns(t *testing.T) { randomRuns(t, 50) }
@@ -54,8 +54,8 @@ func TestSearchFindsTraps(t *testing.T) {
 		"counter-first": 0, "overwrites-first": 0, "copy-unchecked": 0,
 		"votes-across-promise": 1, "accepts-first": 1,
 	} {
-		parts := broken.Parts()
-		p := parts[slices.IndexFunc(parts, func(p broken.Part) bool { return p.Name == name })]
+		parts := brokentable.Parts()
+		p := parts[slices.IndexFunc(parts, func(p brokentable.Part) bool { return p.Name == name })]
 		failure := tabletest.Search(p.Change, tabletest.Scenes()[scene], 0).Failure
 		require.NotNil(t, failure, name)
 		require.True(t, p.Breaks(failure.Property), "%s: %v", name, failure)

@@ -1,9 +1,11 @@
 package changes
 
 import (
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 	"paxon/sim"
 )
 
 // OfGallery is the subject of any part of the gallery, also of one that the page lacks.
-func OfGallery(part broken.Part) sim.Subject { return subjectOf(Name+"/"+part.Name, part.Over, 0) }
+func OfGallery(part brokencaspaxos.Part) sim.Subject {
+	return subjectOf(Name+"/"+part.Name, part.Over, 0)
+}

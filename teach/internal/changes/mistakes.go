@@ -6,27 +6,27 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 )
 
 // noAgeCheck is the mistake whose copies ignore ages and floors.
 const noAgeCheck = "no-age-check"
 
 // mistakes are the parts of the gallery that the page's menu has, by their names there. Many others need a
-// second key or a periodic timer. A call of broken.ByName would link them all into the page.
+// second key or a periodic timer. A call of brokencaspaxos.ByName would link them all into the page.
 func mistakes() map[string]flaw {
 	return map[string]flaw{
-		"cached-over-conflict":  broken.CachedOverConflict,
-		"disjoint-quorums":      broken.DisjointQuorums,
-		"empty-learner":         broken.EmptyLearner,
-		"minority-accepts":      broken.MinorityAccepts,
-		noAgeCheck:              broken.NoAgeCheck,
-		"no-fast-forward":       broken.NoFastForward,
-		"one-promise":           broken.OnePromise,
-		"reads-without-writing": broken.ReadsWithoutWriting,
-		"removed-at-a-quorum":   broken.RemovedAtAQuorum,
-		"retries-blindly":       broken.RetriesBlindly,
-		"rounds-restart":        broken.RoundsRestart,
+		"cached-over-conflict":  brokencaspaxos.CachedOverConflict,
+		"disjoint-quorums":      brokencaspaxos.DisjointQuorums,
+		"empty-learner":         brokencaspaxos.EmptyLearner,
+		"minority-accepts":      brokencaspaxos.MinorityAccepts,
+		noAgeCheck:              brokencaspaxos.NoAgeCheck,
+		"no-fast-forward":       brokencaspaxos.NoFastForward,
+		"one-promise":           brokencaspaxos.OnePromise,
+		"reads-without-writing": brokencaspaxos.ReadsWithoutWriting,
+		"removed-at-a-quorum":   brokencaspaxos.RemovedAtAQuorum,
+		"retries-blindly":       brokencaspaxos.RetriesBlindly,
+		"rounds-restart":        brokencaspaxos.RoundsRestart,
 	}
 }
 

@@ -6,12 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 )
 
 func TestTheMistakesHaveTheNamesOfTheGallery(t *testing.T) {
 	for name, over := range mistakes() {
-		part, err := broken.ByName(name)
+		part, err := brokencaspaxos.ByName(name)
 		require.NoError(t, err)
 		require.Equal(t, reflect.ValueOf(part.Over).Pointer(), reflect.ValueOf(over).Pointer(), name)
 	}

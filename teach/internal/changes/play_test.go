@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 	"paxon/process"
 	"paxon/sim"
 	"paxon/teach"
@@ -22,7 +22,8 @@ type play struct {
 func open(t *testing.T, name string, processes int, orders ...string) play {
 	t.Helper()
 	u, err := changes.Subject(name)
-	if part, unknown := broken.ByName(strings.TrimPrefix(name, "caspaxos/")); err != nil && unknown == nil {
+	part, unknown := brokencaspaxos.ByName(strings.TrimPrefix(name, "caspaxos/"))
+	if err != nil && unknown == nil {
 		u, err = changes.OfGallery(part), nil
 	}
 	require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos/caspaxostest"
-	"paxon/caspaxos/caspaxostest/broken"
+	"paxon/internal/killboard/brokencaspaxos"
 	"paxon/sim"
 )
 
@@ -102,7 +102,7 @@ func TestTheMistakesOfTheTwoPhasesFallInRandomRuns(t *testing.T) {
 
 func allVerdictsAreReadable(t *testing.T, seeds uint64) {
 	t.Helper()
-	for _, part := range broken.Parts() {
+	for _, part := range brokencaspaxos.Parts() {
 		if !slices.Contains(part.Properties, caspaxostest.Deterministic) {
 			t.Run(part.Name, func(t *testing.T) { verdictsAreReadable(t, part.Name, seeds) })
 		}

@@ -7,7 +7,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 	"paxon/register/registertest"
 	"paxon/teach/labs/kit"
 	"paxon/teach/labs/testdata/lab1"

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/killboard/brokenregister"
 	"paxon/process"
-	"paxon/register/registertest/broken"
 	"paxon/retransmit/retransmittest"
 	"paxon/seasons"
 	"paxon/teach/labs/kit"
@@ -17,7 +17,7 @@ import (
 // The random runs of each kind of suite begin with the seed of the options, and are counted.
 func TestSeeds(t *testing.T) {
 	deaf := Lab4(func(kit.Wire, process.Clock) kit.Link { return idle{} })
-	mute := ofCopies(2, seasons.Paxos(), broken.Mute(), conformance.CrashRecovery())
+	mute := ofCopies(2, seasons.Paxos(), brokenregister.Mute(), conformance.CrashRecovery())
 	stuck := ofComposition(9, mute.yours.Variant, 3)
 	for _, e := range []*Exam{deaf, mute, stuck} {
 		s := e.suites[0]
@@ -38,7 +38,8 @@ func (idle) OnRestart()                    {}
 
 // If no session shows a failure, the verdict has the report of the suite.
 func TestOnlyTheSuiteFails(t *testing.T) {
-	r := ofCopies(2, seasons.Paxos(), broken.DeafToCancel(), conformance.CrashRecovery()).Judge(Options{})
+	exam := ofCopies(2, seasons.Paxos(), brokenregister.DeafToCancel(), conformance.CrashRecovery())
+	r := exam.Judge(Options{})
 	assert.Contains(t, r.Verdict.Text, "A cancelled operation never ends.")
 	assert.Contains(t, r.Verdict.Output, "(seeds, seed ")
 }

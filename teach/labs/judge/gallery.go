@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/register/registertest/broken"
+	"paxon/internal/killboard/brokenregister"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/sim"
@@ -42,11 +42,11 @@ func gallery() (l teach.Library) {
 	for n := range l.Subjects {
 		l.Subjects[n].Variant.Name = "sound/" + l.Subjects[n].Variant.Name
 	}
-	parts := broken.Parts()
+	parts := brokenregister.Parts()
 	for _, q := range quarries() {
 		v := seasons.Paxos()
 		v.Name = brokenPrefix + q.name
-		n := slices.IndexFunc(parts, func(p broken.Part) bool { return p.Name == q.name })
+		n := slices.IndexFunc(parts, func(p brokenregister.Part) bool { return p.Name == q.name })
 		v.Registers = parts[n].Factory
 		l.Subjects = append(l.Subjects, sim.Subject{Variant: v})
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 )
 
 // The shell sleeps, and its child never does.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 )
 
 func TestOwnTime(t *testing.T) {

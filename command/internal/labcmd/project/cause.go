@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 	"paxon/sim"
 )

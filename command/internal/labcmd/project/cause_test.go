@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 )
 
 func TestALostNoteOfADecisionIsNotBlamed(t *testing.T) {

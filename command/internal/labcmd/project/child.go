@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"paxon/command/internal/labcmd/meter"
-	"paxon/internal/child"
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/child"
+	"paxon/internal/tooling/lockstep"
 )
 
 // mostNoise is how many bytes one process may write to its standard error.

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
+	"paxon/internal/harness/sweep"
 )
 
 // CI takes one solution in each language. The tag hunt has all, and all their runs.

@@ -16,8 +16,8 @@ import (
 	"strings"
 	"time"
 
-	"paxon/internal/lockstep"
 	"paxon/internal/text"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 )
 

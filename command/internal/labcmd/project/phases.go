@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"paxon/command/internal/labcmd/meter"
-	"paxon/internal/child"
+	"paxon/internal/tooling/child"
 )
 
 // CommandsFile says how a program is built and run. It marks a folder as one of the project.

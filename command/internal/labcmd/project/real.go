@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"paxon/command/internal/labcmd/meter"
-	"paxon/internal/child"
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/child"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 	"paxon/teach/labs/judge"
 )

@@ -3,7 +3,7 @@
 package project
 
 import (
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 )
 

@@ -3,7 +3,7 @@ package project
 import (
 	"slices"
 
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/process"
 	"paxon/sim"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"paxon/draw"
-	"paxon/internal/lockstep"
+	"paxon/internal/tooling/lockstep"
 	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach"

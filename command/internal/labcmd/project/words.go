@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/lockstep"
 	"paxon/internal/text"
+	"paxon/internal/tooling/lockstep"
 	"paxon/sim"
 	"paxon/sim/tell"
 )

@@ -1,0 +1,292 @@
+package closing_test
+
+import (
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/sirupsen/logrus"
+
+	"paxon/bench"
+	"paxon/bench/links"
+	"paxon/client"
+	"paxon/client/clienttest"
+	"paxon/cmd/paxon/cluster"
+	"paxon/command/torture"
+	"paxon/command/torture/journal"
+	"paxon/kv"
+	"paxon/kv/commuting"
+	"paxon/kv/host"
+	"paxon/kv/kvtest"
+	"paxon/kv/ordered"
+	"paxon/kv/redis"
+	"paxon/machine"
+	"paxon/machine/image"
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/disks"
+	"paxon/node/link"
+	"paxon/node/memory"
+	"paxon/node/rows"
+	"paxon/node/storage"
+	"paxon/node/stream"
+	"paxon/process"
+	"paxon/retransmit"
+	"paxon/seasons/generalized"
+	"paxon/wire"
+)
+
+// openers has each public type by its folder and its name.
+var openers = map[string]opener{
+	"bench.BandwidthProber":          openBandwidthProber,
+	"bench.Prober":                   openProber,
+	"bench/links.Links":              openRelays,
+	"client.Client":                  openClient,
+	"client.Quorum":                  openQuorum,
+	"client.Stream":                  openClientStream,
+	"client/clienttest.Cluster":      openFakeCluster,
+	"cmd/paxon/cluster.Input":        openInput,
+	"command/torture.Proxies":        openProxies,
+	"command/torture/journal.Server": openJournal,
+	"kv/commuting.Engine":            openCommuting,
+	"kv/host.Process":                openStore,
+	"kv/ordered.Engine":              openOrdered,
+	"kv/redis.Server":                openRedis,
+	"machine.Follower":               openFollower,
+	"machine.Replica":                openReplica,
+	"machine/image.Store":            openImages,
+	"node.Node":                      openNode,
+	"node.Registers":                 openRegisters,
+	"node.Survivor":                  openSurvivor,
+	"node/api.Server":                openAPI,
+	"node/disks.Disks":               openDisks,
+	"node/link.Links":                openLinks,
+	"node/memory.Set":                openSet,
+	"node/rows.Watched":              openWatched,
+	"node/storage.Stopped":           openStopped,
+	"node/storage.Storage":           openStorage,
+	"node/stream.Stream":             openStream,
+}
+
+const (
+	name     = "closing"
+	anywhere = "127.0.0.1:0"
+)
+
+func quiet() *logrus.Logger {
+	log := logrus.New()
+	log.SetOutput(io.Discard)
+	return log
+}
+
+func alone(t *testing.T) node.Config {
+	t.Helper()
+	return node.Config{
+		Cluster: name, Process: 1, Dir: filepath.Join(t.TempDir(), "p1"), Logger: quiet(),
+		Peers: map[process.ID]string{1: anywhere}, Storage: storage.Options{SegmentBytes: 1 << 20},
+	}
+}
+
+// stopped returns the directory of a process that has run.
+func stopped(t *testing.T) string {
+	t.Helper()
+	c := alone(t)
+	n := must(node.Open(c))
+	must(n.Broadcast(t.Context(), []byte("a")))
+	must(0, n.Close())
+	return c.Dir
+}
+
+type idle struct{ machine.Machine }
+
+func openNode(t *testing.T) func() error {
+	t.Helper()
+	return must(node.Open(alone(t))).Close
+}
+
+func openRegisters(t *testing.T) func() error {
+	t.Helper()
+	c := alone(t)
+	return must(node.OpenRegisters(node.RegistersConfig{
+		Cluster: name, Process: 1, Dir: c.Dir, Peers: c.Peers, Logger: c.Logger, Storage: c.Storage,
+	})).Close
+}
+
+func openSurvivor(t *testing.T) func() error {
+	t.Helper()
+	return must(node.OpenSurvivor(stopped(t), storage.Options{})).Close
+}
+
+func openStopped(t *testing.T) func() error {
+	t.Helper()
+	return must(storage.OpenStopped(stopped(t), storage.Options{})).Close
+}
+
+func openStorage(t *testing.T) func() error {
+	t.Helper()
+	c := alone(t)
+	return must(storage.Open(c.Dir, storage.Identity{Cluster: name, Process: 1}, c.Storage)).Close
+}
+
+func openAPI(t *testing.T) func() error {
+	t.Helper()
+	n := must(node.Open(alone(t)))
+	server := api.Serve(n, must(api.Listen(anywhere)))
+	must(0, n.Close())
+	return func() error { return server.Close(t.Context()) }
+}
+
+func openLinks(*testing.T) func() error {
+	return silent(must(link.Listen(link.Config{
+		Self: 1, Incarnation: 1, Cluster: name, Listen: anywhere, Log: quiet(),
+		Codec: must(wire.New(wire.Vmihailenco)), Receive: func(process.ID, []retransmit.Packet) {},
+		Connected: func(process.ID) {},
+	})).Close)
+}
+
+func openDisks(t *testing.T) func() error {
+	t.Helper()
+	paths := []string{t.TempDir()}
+	must(0, disks.Format(name, paths))
+	d := must(disks.Open(disks.Config[string]{
+		Cluster: name, Process: 1, Processes: []process.ID{1}, Paths: paths,
+		Encode: func(dst []byte, b string) ([]byte, error) { return append(dst, b...), nil },
+		Decode: func(encoded []byte) (string, error) { return string(encoded), nil },
+		Post:   func(func()) bool { return false },
+		Report: func(int, string, error) {},
+	}))
+	return silent(func() { d.Close(time.Minute) })
+}
+
+func mapped(t *testing.T) *memory.Set {
+	t.Helper()
+	dir, all := t.TempDir(), []process.ID{1}
+	must(0, memory.Format(dir, must(rows.Layout(name, all, rows.MinRing))))
+	c := memory.Config{Dir: dir, Cluster: name, Content: rows.Content, Processes: all, Process: 1}
+	return must(memory.Open(c))
+}
+
+func openSet(t *testing.T) func() error {
+	t.Helper()
+	return mapped(t).Close
+}
+
+// The second call comes after the set is unmapped, as it does from a deferred Close.
+func openWatched(t *testing.T) func() error {
+	t.Helper()
+	set := mapped(t)
+	watched := must(rows.New(set, 1)).Watching(func(func()) bool { return false })
+	watched.Watch(func() {})
+	return func() error {
+		watched.Close()
+		return set.Close()
+	}
+}
+
+func openStream(t *testing.T) func() error {
+	t.Helper()
+	dir := t.TempDir()
+	must(0, stream.Format(dir, 1, rows.MinRing))
+	return must(stream.Open(stream.Config{Dir: dir, Processes: 1, Process: 1})).Close
+}
+
+func openReplica(t *testing.T) func() error {
+	t.Helper()
+	return must(machine.Open(machine.Config{Node: alone(t)}, idle{})).Close
+}
+
+func openFollower(t *testing.T) func() error {
+	t.Helper()
+	return must(machine.Follow(machine.Config{Node: alone(t)}, idle{})).Close
+}
+
+func openImages(*testing.T) func() error {
+	return silent(must(image.Open(vfs.NewMem(), "images", image.Options{Cluster: name})).Close)
+}
+
+func openOrdered(t *testing.T) func() error {
+	t.Helper()
+	return must(ordered.Open(machine.Config{Node: alone(t)})).Close
+}
+
+func openCommuting(t *testing.T) func() error {
+	t.Helper()
+	return must(commuting.Open(alone(t), generalized.TwoRoundTrips)).Close
+}
+
+func openStore(t *testing.T) func() error {
+	t.Helper()
+	c := alone(t)
+	return must(host.Open(host.Config{
+		Cluster: name, Process: 1, Dir: c.Dir, Peers: c.Peers, Logger: c.Logger,
+		Redis: anywhere, Metrics: anywhere,
+	})).Close
+}
+
+func openRedis(t *testing.T) func() error {
+	t.Helper()
+	c := redis.Config{Address: anywhere, Engine: kvtest.NewMemory(), Logger: quiet()}
+	c.Expiry = kv.NewExpiry(c.Engine, time.Second, c.Logger)
+	server := must(redis.Listen(c))
+	return func() error { return server.Close(t.Context()) }
+}
+
+func openFakeCluster(*testing.T) func() error {
+	c := clienttest.New()
+	c.Start(1)
+	return silent(c.Close)
+}
+
+// connected returns a client that has talked to a member.
+func connected(t *testing.T) *client.Client {
+	t.Helper()
+	members := clienttest.New()
+	t.Cleanup(members.Close)
+	c := must(client.New(members.Start(1).URL()))
+	must(c.NewClient(t.Context()))
+	return c
+}
+
+func openClient(t *testing.T) func() error {
+	t.Helper()
+	return silent(connected(t).Close)
+}
+
+func openQuorum(t *testing.T) func() error {
+	t.Helper()
+	return silent(must(client.NewQuorum([]*client.Client{connected(t)}, 0, nil)).Close)
+}
+
+func openClientStream(t *testing.T) func() error {
+	t.Helper()
+	c := connected(t)
+	return silent(must(c.Stream(t.Context(), must(c.NewClient(t.Context())))).Close)
+}
+
+func openProber(t *testing.T) func() error {
+	t.Helper()
+	return must(bench.NewProber(t.TempDir(), 128)).Close
+}
+
+func openBandwidthProber(t *testing.T) func() error {
+	t.Helper()
+	return must(bench.NewBandwidthProber(t.TempDir(), 1)).Close
+}
+
+func openInput(*testing.T) func() error {
+	in := must(cluster.OpenInput(nil, strings.NewReader("a\nb\n")))
+	must(in.Next())
+	return in.Close
+}
+
+func openJournal(t *testing.T) func() error {
+	t.Helper()
+	return must(journal.Open(alone(t), journal.Durable, false)).Close
+}
+
+func openProxies(*testing.T) func() error { return silent(torture.NewProxies().Close) }
+
+func openRelays(*testing.T) func() error { return silent(links.New().Close) }

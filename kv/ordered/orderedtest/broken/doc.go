@@ -1,2 +1,0 @@
-// Package broken has engines that are broken on purpose. Package orderedtest must find each of them.
-package broken

@@ -1,2 +1,0 @@
-// Package broken is the gallery of leader elections that the suite must catch.
-package broken
