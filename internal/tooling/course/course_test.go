@@ -23,7 +23,6 @@ import (
 	"paxon/seasons/catalog"
 	"paxon/sim/tell"
 	"paxon/teach"
-	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 
@@ -54,7 +53,7 @@ func (p page) letters() string {
 // checkDeck demands a page for each sentence, in order. No text may be out of sight or lie on another.
 func checkDeck(t *testing.T, c Course, known []teach.Story, l teach.Lecture) {
 	t.Helper()
-	d := deck{Course: c, known: known, stills: map[string][]scene.Still{}}
+	d := deck{Course: c, known: known}
 	l, err := d.lecture(l)
 	require.NoError(t, err)
 	for _, part := range l.Parts {
@@ -109,7 +108,7 @@ func TestTheRulesOfCASPaxosFitOnTheirSlides(t *testing.T) {
 
 func TestEachPlanHasAboutAMinuteForASlide(t *testing.T) {
 	content := builtIn(t)
-	d := deck{Course: Course{Printer: printer}, known: content.Stories, stills: map[string][]scene.Still{}}
+	d := deck{Course: Course{Printer: printer}, known: content.Stories}
 	for _, l := range content.Lectures {
 		d.pages = nil
 		_, err := d.lecture(l)
@@ -125,7 +124,7 @@ func TestEachPlanHasAboutAMinuteForASlide(t *testing.T) {
 func TestTheLectureOnCASPaxosExplainsItsNameAndCanBeRead(t *testing.T) {
 	content := builtIn(t)
 	n := slices.IndexFunc(content.Lectures, func(l teach.Lecture) bool { return l.Name == "caspaxos" })
-	d := deck{Course: Course{Printer: printer}, known: content.Stories, stills: map[string][]scene.Still{}}
+	d := deck{Course: Course{Printer: printer}, known: content.Stories}
 	l, err := d.lecture(content.Lectures[n])
 	require.NoError(t, err)
 	assert.Regexp(t, "Rystsov.*CASiscompare-and-set", d.pages[0].letters())
