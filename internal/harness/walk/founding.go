@@ -265,7 +265,8 @@ func (c *careless) empty(s *server) {
 
 // copyOrRollBack takes a snapshot of a founder that still waits, or puts the last one back.
 func (c *careless) copyOrRollBack(s *server) {
-	if c.crash(s); s.voted {
+	c.crash(s)
+	if s.voted {
 		return
 	}
 	if s.snapshot != "" {
@@ -322,7 +323,8 @@ func (c *careless) mustWrite(s *server) {
 func (c *careless) mend() {
 	var sound []*server
 	for _, s := range c.servers {
-		if c.crash(s); !s.lost {
+		c.crash(s)
+		if !s.lost {
 			sound = append(sound, s)
 		}
 	}

@@ -19,7 +19,8 @@ func TestFoundingWalksLoseAWriteWithoutEachRule(t *testing.T) {
 				lost := false
 				for seed := subject; seed < seeds && !lost; seed += subjects {
 					_, failure := walk.DrawFounding(t, seed, off)
-					if lost = failure != nil && failure.Property == walk.Keeps; lost {
+					lost = failure != nil && failure.Property == walk.Keeps
+					if lost {
 						t.Logf("seed %d: %v", seed, failure)
 					}
 				}

@@ -37,7 +37,8 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}
 	next := d.keepingMachinesOnRegisters(seed)
-	if s.Snapshots = seed%6 == 3 || seed%6 == 4; s.Snapshots {
+	s.Snapshots = seed%6 == 3 || seed%6 == 4
+	if s.Snapshots {
 		next = withRollBack(seed, next)
 	}
 	if seed%6 == 2 {

@@ -65,7 +65,8 @@ func withRollBack[O degrader](seed uint64, next func(O) (Step, bool)) func(O) (S
 			return next(o)
 		}
 		s := Step{Do: RollBack, P: pick(d, o.serving()...), N: d.IntN(copyKinds), Unplugged: d.IntN(2) == 0}
-		if taken = o.can(s); taken {
+		taken = o.can(s)
+		if taken {
 			return s, true
 		}
 		return next(o)

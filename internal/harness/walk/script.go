@@ -127,7 +127,8 @@ func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d, s := begin(seed, variants(), variant)
 	next := d.keepingMachines(seed)
-	if s.Snapshots = seed%6 == 5 || seed%12 == 8; s.Snapshots {
+	s.Snapshots = seed%6 == 5 || seed%12 == 8
+	if s.Snapshots {
 		next = withRollBack(seed, next)
 	}
 	if seed%12 == 10 {
