@@ -254,8 +254,11 @@ export interface Content {
   start?: string;
   words?: string;
 }
+export interface Task {
+  goals?: string[];
+}
 export interface Story {
-  task: { goals?: string[] };
+  task: Task;
   name: string;
   title: string;
   summary: string;
