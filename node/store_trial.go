@@ -26,7 +26,7 @@ const (
 //
 // A follower stays on trial because cheap and vertical wait for each member. With two-votes, equal disks
 // seldom begin a trial, because a follower's fsync begins after the leader's. With the other two, the pause
-// limits the elections. Raft needs no trials, because the followers of three or more processes are a quorum.
+// limits the elections. A protocol whose followers are a quorum by themselves needs no trials.
 //
 // Trials have these limits:
 //

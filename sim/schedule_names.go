@@ -10,7 +10,7 @@ import (
 
 // OwnNames makes a schedule know each message by the first word of its own text. Without it, all messages of
 // one Go type have the name of the first one that the run sends, as in the schedules of earlier releases.
-// That matters only if a type has several names, as ackAPPEND and nackAPPEND of raft have one type.
+// That matters only if a type has several names, as when one struct is both an ack and a refusal.
 // Record and Session add the switch where it matters.
 const OwnNames Switch = "names"
 
