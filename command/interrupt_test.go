@@ -31,8 +31,8 @@ func TestAnotherCtrlCEndsAnyCommand(t *testing.T) {
 			_ = c.Process.Signal(os.Interrupt) // It may have ended.
 		case <-limit:
 			require.FailNow(t, "the command goes on")
-		case <-ended:
-			require.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode())
+		case err := <-ended:
+			require.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode(), err)
 			return
 		}
 	}

@@ -91,7 +91,7 @@ func TestOutsidersNeedNoPrivilege(t *testing.T) {
 
 	names := regexp.MustCompile(`(?i:mencius|\braft|rs-?paxos|quepaxa|\bepaxos)|[^a-zA-Z-]coded|Coded`)
 	for _, shared := range []string{"tob", "node", "sim", "explore"} {
-		files, err := filepath.Glob(filepath.Join("../../..", shared, "*.go"))
+		files, err := filepath.Glob(filepath.Join("..", "..", "..", shared, "*.go"))
 		require.NoError(t, err)
 		require.NotEmpty(t, files)
 		for _, file := range files {

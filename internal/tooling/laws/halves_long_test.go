@@ -86,7 +86,7 @@ func callsOfBothHalves(t *testing.T) (calls []goTest) {
 // withoutRace lists the tests that a package has only without the race detector.
 func withoutRace(t *testing.T, dir string) (names []string) {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join("../../..", dir, "*_test.go"))
+	files, err := filepath.Glob(filepath.Join("..", "..", "..", dir, "*_test.go"))
 	require.NoError(t, err)
 	constraint, function := regexp.MustCompile(`\A//go:build .*!race`), regexp.MustCompile(`(?m)^func (\w+)`)
 	for _, file := range files {
