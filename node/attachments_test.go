@@ -35,12 +35,12 @@ func unopened(t *testing.T, c Config) *Node {
 
 func TestTheAttachmentsOfAVariant(t *testing.T) {
 	for want, c := range map[string]Config{
-		"admission pledge lives":       {Variant: "winter"},
-		"admission pledge":             {Variant: "fall+spring"},
-		"admission pledge roles":       {Variant: "roles=pal.pal.a"},
-		"admission pledge sharedDisks": {Variant: "summer"},
-		"admission pledge memoryDisks": {Variant: "summer", Memory: "segments"},
-		"admission pledge rowTable":    {Variant: "table", Memory: "segments"},
+		"admission lives":       {Variant: "winter"},
+		"admission":             {Variant: "fall+spring"},
+		"admission roles":       {Variant: "roles=pal.pal.a"},
+		"admission sharedDisks": {Variant: "summer"},
+		"admission memoryDisks": {Variant: "summer", Memory: "segments"},
+		"admission rowTable":    {Variant: "table", Memory: "segments"},
 	} {
 		var all []string
 		for _, a := range unopened(t, c).attachments {

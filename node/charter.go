@@ -31,12 +31,8 @@ import (
 // A directory that an earlier build has used has no charter, and votes as before. It remembers each directory
 // that it accepts, so its acceptance counts as an offer.
 
-const (
-	// featureCharter says that a build answers an offer.
-	featureCharter = "charter"
-	// listeningTime covers two of the calls that members make every 2 s.
-	listeningTime = 5 * time.Second
-)
+// listeningTime covers two of the calls that members make every 2 s.
+const listeningTime = 5 * time.Second
 
 // offer is what founders tell each other while one of them waits.
 type offer struct {
@@ -52,9 +48,6 @@ func (offer) WireTag() uint16 { return 3010 }
 
 // accepts reports whether the sender is a founder that votes without a charter.
 func (o offer) accepts() bool { return !o.Waits && len(o.Directories) == 0 && o.Terms != "" }
-
-// unknownTerms stands for those of an earlier build, which sends no offer.
-const unknownTerms = "unknown"
 
 // founding is the part of a process that follows these rules. Its methods run on the event loop, except as
 // noted.
@@ -193,29 +186,13 @@ func (f *founding) takes(from process.ID, p retransmit.Packet) bool {
 		}
 		return isOffer
 	}
-	if !isOffer {
-		if !f.isSentByEarlierBuild(from, p) {
-			return true
-		}
-		o = offer{Terms: unknownTerms}
-	}
-	if slices.Contains(f.founders, from) {
+	if isOffer && slices.Contains(f.founders, from) {
 		f.mu.Lock()
 		f.offers[from] = o
 		f.mu.Unlock()
 		f.advance()
 	}
 	return true
-}
-
-// isSentByEarlierBuild reports whether a packet shows that a peer without offers has accepted this directory.
-func (f *founding) isSentByEarlierBuild(from process.ID, p retransmit.Packet) bool {
-	switch p.Body.(type) {
-	case incomplete, connectionEnd:
-		return false
-	}
-	knows, met := f.host.links.Knows(from, featureCharter)
-	return met && !knows
 }
 
 // answer handles an offer after the founding.

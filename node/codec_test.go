@@ -25,3 +25,12 @@ func TestAddedMessagesHaveTheSameTagsInEveryVariant(t *testing.T) {
 		}
 	}
 }
+
+// Package released cannot name this type. The fingerprint covers its package, its name and its fields.
+func TestTheTagOfAnOfferIsFixed(t *testing.T) {
+	c, err := messageCodec(wire.Vmihailenco, seasons.Paxos())
+	require.NoError(t, err)
+	tag, _ := c.Tag(offer{})
+	require.EqualValues(t, 3010, tag)
+	require.Equal(t, "ed8942e2ee088b89", c.Added()[tag], "the last release would refuse this build")
+}

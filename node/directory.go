@@ -80,7 +80,7 @@ func (r *running) recognize(
 	c.Directory, c.Quorate = r.storage.Directory(), r.quorate
 	c.Recognize = func(p process.ID, directory string) error {
 		first, _ := r.storage.Seen(p)
-		if first == "" || directory == "" || first == directory {
+		if first == "" || first == directory {
 			return nil
 		}
 		return &strangerError{process: p, came: directory, expected: first, do: do(p)}
@@ -95,10 +95,8 @@ func (r *running) recognize(
 		return r.judgeCopy(p, i, do(r.id))
 	}
 	c.Met = func(p process.ID, directory string, s link.Start) error {
-		if directory != "" { // Some builds send none for variants without stable storage.
-			if first, err := r.storage.Recognize(p, directory); err != nil || first != directory {
-				return errors.Join(err, c.Recognize(p, directory))
-			}
+		if first, err := r.storage.Recognize(p, directory); err != nil || first != directory {
+			return errors.Join(err, c.Recognize(p, directory))
 		}
 		return r.storage.Meet(p, storage.Start(s))
 	}

@@ -69,14 +69,13 @@ func (c Config) CheckJoinPort() error {
 
 const sameCA = `run "paxon certs" in the folder that has made the certificates of the members`
 
-// compareDisks returns a *ConfigError unless the shared disks are of the set that the cluster uses. An
-// earlier build names no set.
+// compareDisks returns a *ConfigError unless the shared disks are of the set that the cluster uses.
 func (c Config) compareDisks(set string) error {
 	if len(c.Disks) == 0 {
 		return nil
 	}
 	own, err := disks.SetOf(c.Cluster, c.Disks)
-	if err == nil && set != "" && own != set {
+	if err == nil && own != set {
 		return &ConfigError{
 			Key: "disks", Came: "those of the set " + own, Expected: "the set " + set + ", as in the cluster",
 		}

@@ -15,6 +15,8 @@ const (
 	featureProbes     = "probes"     // It answers the probes of package retransmit.
 	featureStreams    = "streams"    // Its Registers can serve streams.
 	featureHeartbeats = "heartbeats" // Its Registers send heartbeats.
+	featureCharter    = "charter"    // It answers the offer of a charter.
+	featureFullTable  = "full-table" // It knows the second rule for a full table of clients.
 )
 
 // requireReleasedFeatures makes the links also require those of their own features that the last release has.
@@ -22,6 +24,7 @@ const (
 func requireReleasedFeatures(c *link.Config) {
 	released := []string{
 		featureMembers, featureLabels, featureFailover, featureProbes, featureStreams, featureHeartbeats,
+		featureCharter, featureFullTable,
 	}
 	released = slices.DeleteFunc(released, func(f string) bool { return !slices.Contains(c.Features, f) })
 	others := c.Require

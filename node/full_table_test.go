@@ -64,6 +64,18 @@ func TestAFullTableTakesSendersThatBeginTogether(t *testing.T) {
 	}
 }
 
+func TestAFullTableTakesSendersWhileAProcessIsDown(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Configure: smallTable})
+		c.Broadcast(1, []byte("all are up"))
+		c.Kill(3)
+		beginTogether(t, c.Node(1), tableRoom-1)
+		for range 2 * tableRoom {
+			beginTogether(t, c.Node(1), 3)
+		}
+	})
+}
+
 // The history has several new clients in a row, which the first rule would skip in a replay.
 func TestTheRuleOfAFullTableOutlastsRestartsAndReachesNewcomers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

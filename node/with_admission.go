@@ -42,7 +42,8 @@ func (a *admission) newest() *tob.Configuration {
 
 func (a *admission) links(c *link.Config) {
 	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
-	c.Features, c.Admit = append(c.Features, featureMembers, featureLabels), a.admitStranger
+	c.Features = append(c.Features, featureMembers, featureLabels, featureFullTable)
+	c.Admit = a.admitStranger
 	a.heedRefusals(c)
 	a.checkAfterMeeting(c)
 	c.Introduce = func(to process.ID) link.Introduction {

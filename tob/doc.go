@@ -46,8 +46,7 @@
 //	PULL       any → any         I am behind: send what you have delivered from instance L on
 //	UPDATE     any → any         the batches that I have delivered from instance L on
 //
-// AMEND, FAREWELL, PULLBASE and BASE serve changes of the members (messages.go). PLEDGE prepares the
-// second rule for a full table of clients (pledge.go).
+// AMEND, FAREWELL, PULLBASE and BASE serve changes of the members (messages.go).
 //
 // # The figures
 //
@@ -59,7 +58,7 @@
 //	What are a run, a frame and a batch?                        package frame
 //	How much may wait, and how long is a batch?                 limits.go
 //	Which messages go next? Which are duplicates?               package internal/pool, table.go
-//	What if the table of clients is full?                       pledge.go
+//	What if the table of clients is full?                       package internal/pool, mark.go
 //	What if a message of a client never comes?                  withdraw.go
 //	What ends a duel of leaders?                                duel.go
 //	How does a process catch up over a full link?               feed.go, source.go, catchup.go

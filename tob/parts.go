@@ -59,10 +59,10 @@ type Parts struct {
 	// continues. The earlier messages of such a client may never come. So its messages are Expired at once,
 	// unless the table of clients has it. Foreign may be nil.
 	Foreign func(Client) bool
-	// Pledge makes sure that this process never again runs or talks to a build that lacks the second rule for
-	// a full table of clients (pledge.go). It reports whether that is durable, and is called again if not.
-	// With nil, the cluster keeps the first rule. It must be nil if processes may lie.
-	Pledge func() bool
+	// MarksClients makes this process begin the second rule for a full table of clients, which admits many
+	// new clients at a time (internal/pool/mark.go). A process without it follows that rule once another one
+	// has begun it.
+	MarksClients bool
 	// First is the first instance of a cluster that begins on a snapshot, or 0. It needs Images. A process
 	// that has not passed that instance begins there, with no clients and with the founders as the members.
 	// With Restored, that instance is its horizon too, and the snapshot there must have the same one.

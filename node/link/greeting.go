@@ -41,8 +41,7 @@ type answer struct {
 	Incarnation process.Incarnation
 	// Refusal is why the acceptor refuses the dialer, empty if it does not.
 	Refusal string
-	// Unknown has two meanings. With a Refusal it says that the reason is the dialer's directory. Without one
-	// it is always set, because the last release introduces itself only then.
+	// Unknown says that the reason of the Refusal is the dialer's directory.
 	Unknown   bool
 	Directory string
 }

@@ -186,7 +186,6 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 		_ = writeGreeting(conn, l.greetings, a) // If it is lost, the dialer sees that the connection closes.
 		return g, &refusal{a.Refusal}
 	}
-	a.Unknown = true // See answer.
 	number := l.hellos.Add(1)
 	if err := writeGreeting(conn, l.greetings, a); err != nil {
 		return g, err

@@ -151,7 +151,7 @@ func helloAs(t *testing.T, from process.ID, h *host, incarnation process.Incarna
 	}))
 	a, err := readGreeting[answer](conn, h.greetings)
 	require.NoError(t, err)
-	require.Equal(t, answer{Incarnation: 1, Unknown: true}, a)
+	require.Equal(t, answer{Incarnation: 1}, a)
 	return conn
 }
 

@@ -45,7 +45,7 @@ func tags(t *testing.T, name string, messages []process.Message, from int) []str
 	return lines
 }
 
-// TestTagsAreFixed holds the tag and the fields of every message. Lines of the file never change or go.
+// TestTagsAreFixed holds the tag and the fields of every message. Lines of the file never change.
 func TestTagsAreFixed(t *testing.T) {
 	common := seasons.Messages()
 	for i, m := range seasons.Added() {

@@ -117,23 +117,10 @@ func TestAnAmendmentNeedsOnlyTheOpenSegment(t *testing.T) {
 	}
 }
 
-func TestAPledgeOutlastsAmendmentsAndRestarts(t *testing.T) {
-	fs := vfs.NewMem()
-	s := openTest(t, fs)
-	require.False(t, s.Pledged())
-	require.NoError(t, s.Pledge())
-	require.NoError(t, s.allowAmendments())
-	require.NoError(t, s.Close())
-	require.Equal(t, 4, formatOf(t, fs))
-	s = openTest(t, fs)
-	require.True(t, s.Pledged())
-	require.NoError(t, s.Close())
-}
-
 func TestALaterFormatIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)
-	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = PledgedVersion + 1 }))
+	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = MarkedVersion + 1 }))
 	require.NoError(t, s.Close())
 	const refusal = "format 5, not to format 2 to 4: keep the directory"
 	_, err := Open(testDir, testIdentity, testOptions(fs))

@@ -18,9 +18,9 @@ const (
 	FormatVersion = 2
 	// AmendedVersion is the format of a directory whose log may have amendments: see Storage.Amend.
 	AmendedVersion = 3
-	// PledgedVersion is the format of a directory whose history may need the second rule for a full table of
-	// clients: see Storage.Pledge.
-	PledgedVersion = 4
+	// MarkedVersion is the format of a directory whose history may need the second rule for a full table of
+	// clients: see Storage.Stamp.
+	MarkedVersion = 4
 )
 
 // Identity says whose directory it is.
@@ -87,10 +87,10 @@ func (f identityFile) check(dir string, id Identity) error {
 
 // checkFormat returns an error unless this build can read the directory dir.
 func (f identityFile) checkFormat(dir string) error {
-	if FormatVersion <= f.Format && f.Format <= PledgedVersion {
+	if FormatVersion <= f.Format && f.Format <= MarkedVersion {
 		return nil
 	}
-	known := fmt.Sprintf("%d to %d", FormatVersion, PledgedVersion)
+	known := fmt.Sprintf("%d to %d", FormatVersion, MarkedVersion)
 	return &IdentityError{Dir: dir, Field: "format", Found: strconv.Itoa(f.Format), Wanted: known}
 }
 
@@ -153,15 +153,12 @@ func (s *Storage) raiseFormat(format int) error {
 	return s.identity.change(func(f *identityFile) { f.Format = max(f.Format, format) })
 }
 
-// Pledge gives the directory the format PledgedVersion, durably when it returns. It is for tob.Parts.Pledge.
-func (s *Storage) Pledge() error { return s.raiseFormat(PledgedVersion) }
-
-// Pledged reports whether Pledge has ever succeeded on this directory.
-func (s *Storage) Pledged() bool { return s.identity.has(PledgedVersion) }
-
-// Stamp writes down the format of the records in a directory that does not tell it. Call it after all
-// records were read, and before any is put. Called earlier, it could lock out the build that wrote the
-// records, for the sake of one that cannot read them.
+// Stamp gives the directory the format MarkedVersion, and writes down the format of the records if the
+// directory does not tell it. Call it after all records were read, and before any is put. Called earlier, it
+// could lock out the build that wrote the records, for the sake of one that cannot read them.
 func (s *Storage) Stamp() error {
-	return s.identity.change(func(f *identityFile) { f.Records = cmp.Or(f.Records, s.recordsForm) })
+	return s.identity.change(func(f *identityFile) {
+		f.Format = MarkedVersion
+		f.Records = cmp.Or(f.Records, s.recordsForm)
+	})
 }

@@ -13,12 +13,10 @@ import (
 //     not yet sent a message, so only one new client enters in each instance.
 //   - The second rule moves it no further than it must.
 //
-// Builds up to 6e84e804 know only the first rule. All processes must skip the same messages, and every later
-// build must replay a history as it was delivered. So the decided batches choose the rule: the second one
-// holds while the table has a client with the Mark. It begins in the instance that delivers the first message
-// of such a client. Histories, checkpoints and snapshots have the names of clients, and need nothing else.
-//
-// Package tob marks no client before all processes know the second rule (pledge.go there).
+// Stored histories were delivered by the first rule, and each replay must skip the same messages. So the
+// decided batches choose the rule: the second one holds while the table has a client with the Mark. It begins
+// in the instance that delivers the first message of such a client. Histories, checkpoints and snapshots have
+// the names of clients, and need nothing else.
 
 // Mark is the bit in Client.Number that chooses the second rule.
 const Mark = 1 << 63
@@ -29,8 +27,14 @@ func marked(c frame.Client) bool { return c.Number&Mark != 0 && c.Process < proc
 // Marked reports whether the table has a client with the Mark.
 func (c *Table) Marked() bool { return c.marked > 0 }
 
-// Crowded reports whether the table is at least seven eighths full.
-func (c *Table) Crowded() bool { return len(c.known) >= c.Most-c.Most/8 }
+// NextMark is what a process adds to the number of a new client: the Mark once the table is seven eighths
+// full, or has a marked client. Until then the rules do not differ, and the names stay short.
+func (c *Table) NextMark() uint64 {
+	if c.Marked() || len(c.known) >= c.Most-c.Most/8 {
+		return Mark
+	}
+	return 0
+}
 
 // horizonWithout is the horizon after instance l has forgotten a client because there were too many.
 func (c *Table) horizonWithout(forgotten frame.Client, l register.Instance) register.Instance {

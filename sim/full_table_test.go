@@ -13,14 +13,11 @@ import (
 	"paxon/tob"
 )
 
-// changeOfRule gives one run the second rule for a full table of clients (tob/pledge.go).
+// changeOfRule gives one run the second rule for a full table of clients (tob/internal/pool/mark.go).
 type changeOfRule struct {
-	// earlier is a process that runs an earlier build in each odd incarnation, until it has pledged. So it is
-	// upgraded and goes back at its restarts. It is 0 for none.
-	earlier process.ID
-	pledged map[process.ID]bool
-	// begun is how many processes had pledged when the first marked client was delivered, 0 before that.
-	begun int
+	// follower is a process that marks no clients, and only follows the rule. It is 0 for none.
+	follower process.ID
+	begun    bool // A marked client is delivered.
 	// full says that a new client has come after that, and after as many as the table holds.
 	full bool
 }
@@ -28,21 +25,13 @@ type changeOfRule struct {
 func (r *changeOfRule) on(v seasons.Variant) seasons.Variant {
 	broadcast := v.Broadcast
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		self := h.Net.Self()
-		if self != r.earlier || h.Incarnation%2 == 0 || r.pledged[self] {
-			parts.Pledge = func() bool {
-				r.pledged[self] = true
-				return true
-			}
-		}
+		parts.MarksClients = h.Net.Self() != r.follower
 		clients := map[tob.Client]bool{}
 		deliver := parts.Deliver
 		parts.Deliver = func(l register.Instance, batch register.Value) {
 			for m := range tob.Unpack(batch) {
-				if r.begun == 0 && m.Client.Number>>63 == 1 {
-					r.begun = len(r.pledged)
-				}
-				r.full = r.full || r.begun > 0 && !clients[m.Client] && len(clients) >= parts.Limits.Clients
+				r.begun = r.begun || m.Client.Number>>63 == 1
+				r.full = r.full || r.begun && !clients[m.Client] && len(clients) >= parts.Limits.Clients
 				clients[m.Client] = true
 			}
 			deliver(l, batch)
@@ -57,10 +46,10 @@ func changeRule(t *testing.T, v seasons.Variant, seeds uint64) (changed int) {
 	t.Helper()
 	processes := v.Roles.Processes(3)
 	for seed := range seeds {
-		r := &changeOfRule{pledged: map[process.ID]bool{}}
+		r := &changeOfRule{}
 		edits := seed%2 == 0
 		if !edits {
-			r.earlier = 2
+			r.follower = 2
 		}
 		c := sim.UsualConfig(r.on(v), processes)
 		c.Broadcasts, c.Duration = 4*c.Broadcasts, 3*c.Duration
@@ -68,9 +57,6 @@ func changeRule(t *testing.T, v seasons.Variant, seeds uint64) (changed int) {
 			c.Edits = 0
 		}
 		require.Nil(t, sim.Run(c, seed, nil).Violation, "seed %d", seed)
-		if r.begun > 0 && !edits {
-			require.Equal(t, processes, r.begun, "seed %d: the rule begins before all have pledged", seed)
-		}
 		if r.full {
 			changed++
 		}
