@@ -19,6 +19,3 @@ func (h *host) BroadcastPlain(m tob.Broadcast) tob.Status {
 	})
 	return <-ended
 }
-
-// ShareBytesAgain forgets that any image has failed by changed bytes.
-func ShareBytesAgain() { byteUses.Clear() }

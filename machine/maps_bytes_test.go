@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/machine/internal/imaging"
 	"paxon/machine/machinetest"
 )
 
@@ -39,7 +40,7 @@ func TestAFewBytesMayChangeUnderAnImage(t *testing.T) {
 // failsOnce changes bytes under two images. The first must fail, and the second must have its moment.
 func failsOnce[V any](t *testing.T, m map[string]V, change func()) {
 	t.Helper()
-	t.Cleanup(machine.ShareBytesAgain)
+	t.Cleanup(imaging.ShareBytesAgain)
 	first := machine.MapImage(m)
 	change()
 	require.ErrorContains(t, first(io.Discard), "have changed in place")
@@ -107,7 +108,7 @@ func TestSharedBytesMayBeReplacedOrExtended(t *testing.T) {
 
 func TestAStateInManyMapsIsNotCopiedWhole(t *testing.T) {
 	type shard map[int][]byte
-	t.Cleanup(machine.ShareBytesAgain)
+	t.Cleanup(imaging.ShareBytesAgain)
 	m := shard{}
 	for i := range 16 {
 		m[i] = make([]byte, 100<<10)

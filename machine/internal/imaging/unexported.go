@@ -1,31 +1,26 @@
-package machine
+package imaging
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"io"
 	"reflect"
 	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
-
-	"paxon/machine/state"
-	"paxon/register"
 )
 
 // The library leaves out each unexported field. The type alone shows that, so the refusal needs no value: it
 // comes from the first Open of an empty machine, from MapImage and from RestoreMap.
 
-// unexportedError refuses a type with state in an unexported field.
-type unexportedError struct{ error }
+// UnexportedError refuses a type with state in an unexported field.
+type UnexportedError struct{ error }
 
 // checkExported refuses the values of a map type if an image would lack a part of them.
 func checkExported(m reflect.Type) error {
 	value := pointedTo(m.Elem())
 	if isOpaque(value) && holdsState(value) && !hasOwnEncoding(value) && !isMessage(value) {
 		at := site{value, fmt.Sprintf("a value of %v", m)}
-		return unexportedError{at.refusal(comesBackEmpty, exportOrEncode)}
+		return UnexportedError{at.refusal(comesBackEmpty, exportOrEncode)}
 	}
 	return checkWithin(value, map[reflect.Type]error{})
 }
@@ -78,7 +73,7 @@ func checkFields(t reflect.Type, seen map[reflect.Type]error) error {
 }
 
 func refuseUnexported(owner reflect.Type, f reflect.StructField) error {
-	return unexportedError{fmt.Errorf("machine: MapImage cannot store %s, which is unexported: export it, "+
+	return UnexportedError{fmt.Errorf("machine: MapImage cannot store %s, which is unexported: export it, "+
 		"or tag it `msgpack:\"-\"` if it may be zero after a restart; if you cannot change %v, put it into "+
 		"a field with the tag `msgpack:\",exported\"`: see \"Unexported fields\" in docs/machines.md",
 		siteOf(owner, f).name, owner)}
@@ -144,34 +139,8 @@ func isRegistered(t reflect.Type) bool {
 	return err != nil || !known
 }
 
-// checkFirstImage finds an unexported field at a start without a snapshot. The first snapshot may be weeks
-// away. Only a snapshot shows whether a machine uses MapImage, so a machine with a suspect map is asked for
-// one. Its writer fails, so that the machine takes it for abandoned.
-func checkFirstImage(m Machine, a *state.Applier) error {
-	const depth = 3
-	_, durable := m.(Durable)
-	if durable || a.Next() != 1 || !hasSuspectMap(reflect.TypeOf(m), depth) {
-		return nil
-	}
-	save, err := a.Snapshot()
-	if err == nil {
-		_, err = save(abandoning)
-	}
-	if refusal, is := errors.AsType[unexportedError](err); is {
-		return refusal
-	}
-	return nil // A young program may not be able to take snapshots yet.
-}
-
-// abandoning is a state.ImageWriter whose writer fails.
-func abandoning(_ register.Instance, _ []byte, body func(io.Writer) error) (state.Base, error) {
-	reader, writer := io.Pipe()
-	_ = reader.Close() // It never fails.
-	return state.Base{}, body(writer)
-}
-
-// hasSuspectMap reports whether a type is a map that MapImage would refuse, or has one in its fields.
-func hasSuspectMap(t reflect.Type, depth int) bool {
+// HasSuspectMap reports whether a type is a map that MapImage would refuse, or has one in its fields.
+func HasSuspectMap(t reflect.Type, depth int) bool {
 	t = pointedTo(t)
 	if t.Kind() == reflect.Map {
 		return checkExported(t) != nil
@@ -180,7 +149,7 @@ func hasSuspectMap(t reflect.Type, depth int) bool {
 		return false
 	}
 	for f := range t.Fields() {
-		if hasSuspectMap(f.Type, depth-1) {
+		if HasSuspectMap(f.Type, depth-1) {
 			return true
 		}
 	}

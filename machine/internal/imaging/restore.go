@@ -1,4 +1,4 @@
-package machine
+package imaging
 
 import (
 	"bufio"
@@ -12,12 +12,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 )
 
-// RestoreMap replaces the entries of a map, which must not be nil, by those of a MapImage. That image must be
-// the rest of r. RestoreMap also reads a map that encoding/gob has written, so a program can change over.
-//
-// The values may have gained or lost fields since the image. RestoreMap fails for a number that no longer
-// fits its type, for an unexported field, and for a field that is renamed without a tag for its old name. A
-// build that removes one field and adds another must declare the first: _ struct{} `msgpack:"Old"`.
+// RestoreMap is machine.RestoreMap.
 func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, r io.Reader) error {
 	clear(m)
 	buffered := bufio.NewReader(r)

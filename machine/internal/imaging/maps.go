@@ -1,4 +1,4 @@
-package machine
+package imaging
 
 import (
 	"bufio"
@@ -14,11 +14,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/sirupsen/logrus"
 	"github.com/vmihailenco/msgpack/v5"
-
-	"paxon/machine/state"
-	"paxon/register"
 )
 
 // The image of a map is MessagePack:
@@ -26,7 +22,7 @@ import (
 //	0, mapFormat, the number of entries, then each key and its value, in the order of the keys
 //
 // A map within a value may have any order. No stream of encoding/gob begins with 0. If some time is not in
-// UTC, the image also has zones, as maps_carrier.go describes. It then has mapFormat as a wider integer,
+// UTC, the image also has zones, as carrier.go describes. It then has mapFormat as a wider integer,
 // whose code tells where they are. After their length, the zones are:
 //
 //	zonesFormat, then for each entry with zones: how many entries without zones precede it since the last
@@ -38,28 +34,8 @@ const (
 	zonesInTrailer = 0xcd // The code of a uint16.
 )
 
-// MapImage copies a map, and returns a snapshot of the copy for RestoreMap. Equal maps give equal bytes, as a
-// variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
-// UTF-8.
-//
-// A value may be a number, a string, a time, a type with MarshalBinary and UnmarshalBinary, or a slice, map,
-// pointer or struct of such values. A time keeps its zone, and a local one its offset. A writer that is a
-// hash.Hash gets no zones. Two pointers to one value are restored as two values. An embedded pointer that is
-// nil may be restored as a zero struct. The option omitempty restores an empty slice or map as nil. It
-// restores a value such as a decimal of 0.00 as zero, if the type's own method Equal takes both for equal. A
-// pointer that is not nil never comes back as nil.
-//
-// The snapshot fails for a value that would come back changed or not at all, and the replica keeps its
-// history. Examples are an unexported field, a struct in an interface, a cycle, and a field whose name a
-// later field has too. The replica warns once of a number or a list in an interface. The tag `msgpack:"-"`
-// exempts a field, and `msgpack:",exported"` the unexported fields within it. A change that an error advises
-// may alter the bytes. With Config.DigestEvery, follow "Change the bytes of a snapshot" in docs/upgrade.md.
-//
-// The copy is deep, so Apply may change values in place. But it shares each []byte and json.RawMessage of a
-// type without maps, pointers and interfaces, once the unwritten images of that type of map have copied
-// 4 MiB. If Apply changes such bytes before they are written, that snapshot fails, and the process copies
-// them for all later ones.
-func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
+// OfMap is machine.MapImage.
+func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
 	of := reflect.TypeFor[M]()
 	if err := checkExported(of); err != nil {
 		return func(io.Writer) error { return err }
@@ -245,37 +221,6 @@ func (c *captured[K, V]) encodeZones(keys []K) ([]byte, error) {
 	}
 	binary.BigEndian.PutUint64(list.Bytes(), uint64(list.Len()-lengthBytes))
 	return list.Bytes(), nil
-}
-
-// warner is the writer that a replica gives to an Image, so that MapImage finds the log.
-type warner struct {
-	io.Writer
-	log    logrus.FieldLogger
-	warned *sync.Map
-}
-
-// warnedAnywhere is for all other writers, as when a machine compresses its image.
-var warnedAnywhere sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
-
-func warn(w io.Writer, warnings []string) {
-	to, is := w.(warner)
-	if !is {
-		to = warner{w, logrus.StandardLogger(), &warnedAnywhere}
-	}
-	for _, text := range warnings {
-		if _, again := to.warned.LoadOrStore(text, nil); !again {
-			to.log.Warn("MapImage: " + text)
-		}
-	}
-}
-
-// warning gives the body of an image a warner.
-func (h *host) warning(write state.ImageWriter) state.ImageWriter {
-	return func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
-		return write(next, head, func(w io.Writer) error {
-			return body(warner{w, h.node.Log(), &h.counts.warned})
-		})
-	}
 }
 
 func newEncoder(w io.Writer) *msgpack.Encoder {

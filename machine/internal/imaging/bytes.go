@@ -1,4 +1,4 @@
-package machine
+package imaging
 
 import (
 	"bufio"
@@ -19,6 +19,9 @@ import (
 
 // byteUses has a byteUse for each type of maps.
 var byteUses sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
+
+// ShareBytesAgain forgets that any image has failed by changed bytes. It is for tests.
+func ShareBytesAgain() { byteUses.Clear() }
 
 // byteUse is what all images of one type of maps have in common. A state may be spread over many such maps.
 type byteUse struct {
