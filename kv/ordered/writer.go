@@ -116,6 +116,10 @@ func (w *writer) run(replica *machine.Replica[*items.State]) {
 	w.serving.Store(true)
 	var spare inbox
 	for replica.Err() == nil {
+		if n := replica.Node(); n.Leader() == 0 {
+			// The replica would keep a command, and apply it long after its callers have left.
+			_ = n.AwaitLeader(context.Background()) // It fails only if the process stops.
+		}
 		w.gather()
 		now := time.Now()
 		spare = w.take(spare, now)
