@@ -39,7 +39,11 @@ func enlisted(ctx context.Context, n *Node, payload string) <-chan error {
 
 func TestCallersEndWhileTheLoopIsBlocked(t *testing.T) {
 	for _, why := range []error{ErrClosed, errors.New("a failure")} {
-		c, n := lonely(t, nil)
+		c := newCluster(t, 1, "paxos", nil)
+		c.open()
+		c.broadcast(1, "with a leader")
+		n := c.nodes[1]
+		n.drain = time.Millisecond
 		var closing sync.WaitGroup
 		together(t, n, func() {
 			ctx, cancel := context.WithCancel(c.ctx)
@@ -75,6 +79,7 @@ func TestACallerWaitsForNoLaterInstance(t *testing.T) {
 	})
 	c.open()
 	n := c.nodes[1]
+	require.NoError(t, n.AwaitLeader(c.ctx))
 	var a, b <-chan error
 	together(t, n, func() { a, b = enlisted(c.ctx, n, first), enlisted(c.ctx, n, last) })
 	err := <-a

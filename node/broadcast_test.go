@@ -24,7 +24,12 @@ func lonely(t *testing.T, change func(c *Config)) (*cluster, *Node) {
 }
 
 func TestABroadcastEndsWithItsContext(t *testing.T) {
-	c, n := lonely(t, nil)
+	c := newCluster(t, 1, "paxos", nil)
+	c.open()
+	n := c.nodes[1]
+	n.drain = time.Millisecond
+	client, err := n.NewClient(c.ctx)
+	require.NoError(t, err)
 	ctx, cancel := context.WithCancelCause(c.ctx)
 	why := errors.New("the caller has lost interest")
 	go func() {
@@ -36,8 +41,9 @@ func TestABroadcastEndsWithItsContext(t *testing.T) {
 			}
 		}
 	}()
-	_, err := n.Broadcast(ctx, []byte("a"))
+	_, err = n.BroadcastAs(ctx, named(client, 2, "behind a gap"))
 	require.ErrorIs(t, err, why)
+	require.NotErrorIs(t, err, ErrNotSent)
 }
 
 func TestSubmitWaitsForRoom(t *testing.T) {

@@ -114,7 +114,7 @@ func (l *broadcasts) ended() {
 	if l.gaps.armed && l.room.wanted() && l.gaps.strict() {
 		l.closeGaps()
 	}
-	if len(l.over) > 0 {
+	if l.done > 0 || len(l.over) > 0 {
 		l.room.give(l.done)
 		l.pools.give(l.over)
 		l.done, l.over = 0, emptied(l.over)
@@ -138,7 +138,7 @@ func (l *broadcasts) leaderIncarnation() process.Incarnation {
 func (l *broadcasts) broadcast(s *submission) {
 	if len(s.payloads) == 0 {
 		l.watchGaps()
-		done := l.claims.Single(s.message, s.ended)
+		done := l.claims.Single(s.message, s.gone, s.ended)
 		var o tob.Outcome
 		if s.signed {
 			o = l.parts.TOB().BroadcastSigned(s.message, s.signature, done)
@@ -147,6 +147,7 @@ func (l *broadcasts) broadcast(s *submission) {
 		}
 		if o.Status != tob.Pending {
 			done(notFull(o))
+			l.yieldRoom(s)
 		}
 		return
 	}

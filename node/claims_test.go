@@ -1,6 +1,8 @@
 package node
 
 import (
+	"context"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -75,4 +77,42 @@ func TestARetryAfterATruncation(t *testing.T) {
 	require.ErrorIs(t, err, ErrTaken)
 	_, err = n.BroadcastAs(c.ctx, named(client, 1, "a"))
 	require.ErrorIs(t, err, ErrForgotten)
+}
+
+// The lookups cannot read, as on a disk that is slow.
+func TestLookupsKeepNoOtherSenderWaiting(t *testing.T) {
+	const pending = 4
+	c := newCluster(t, 1, "paxos", func(c *Config) { c.Options.Limits.Pending = pending })
+	c.open()
+	n := c.nodes[1]
+	client, err := n.NewClient(c.ctx)
+	require.NoError(t, err)
+	payloads := slices.Repeat([][]byte{{'a'}}, 3*pending)
+	outcomes := make(chan tob.Outcome, len(payloads))
+	send := func(ctx context.Context) {
+		_, err := n.SubmitAllAs(ctx, client, 1, payloads, func(_, _ int, o tob.Outcome) { outcomes <- o })
+		require.NoError(t, err)
+	}
+	await := func() (all []tob.Outcome) {
+		for range payloads {
+			all = append(all, <-outcomes)
+		}
+		return all
+	}
+	send(c.ctx)
+	first := await()
+	func() {
+		n.reading.Lock()
+		defer n.reading.Unlock()
+		leaving, leave := context.WithCancel(c.ctx)
+		send(Abandonable(leaving))
+		leave()
+		ended, end := context.WithCancel(c.ctx)
+		send(ended) // Its caller still awaits the outcomes.
+		end()
+		c.broadcast(1, "of another sender")
+	}()
+	require.Equal(t, first, await())
+	c.broadcast(1, "last")
+	require.Empty(t, outcomes)
 }

@@ -25,6 +25,8 @@ type submission struct {
 	many     tob.Done    // Gets the outcomes of messages that were submitted together. Nil otherwise.
 	first    int         // The index of the first message, for many.
 	ended    tob.Done    // The method end. It is made a value once, to save allocations.
+	// gone is closed once nobody awaits the outcomes. It may be nil.
+	gone <-chan struct{}
 	proof
 }
 
@@ -68,16 +70,18 @@ func (s *submission) begin() {
 
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
 func (s *submission) end(i, count int, o tob.Outcome) {
-	if s.many != nil {
+	switch {
+	case wait.Closed(s.gone): // The lookup has ended too, so the outcome may say too little.
+	case s.many != nil:
 		s.many(s.first+i, count, o)
-	} else {
+	default:
 		s.tell(i, i+count, o)
 	}
 	s.left -= count
 	if s.left == 0 {
 		s.loop.done += s.room
 		s.message, s.each, s.many = tob.Broadcast{}, emptied(s.each), nil
-		s.proof, s.room, s.open = proof{}, 0, 0
+		s.proof, s.room, s.open, s.gone = proof{}, 0, 0, nil
 		s.loop.over = append(s.loop.over, s)
 	}
 }

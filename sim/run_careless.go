@@ -55,7 +55,7 @@ func (h *Host) claim(m tob.Broadcast, done func(tob.Outcome)) func(tob.Outcome) 
 	if h.claims == nil {
 		h.claims = h.newClaims()
 	}
-	return h.claims.Single(m, func(_, _ int, o tob.Outcome) { done(o) })
+	return h.claims.Single(m, nil, func(_, _ int, o tob.Outcome) { done(o) })
 }
 
 func (h *Host) newClaims() *claims.Claims {
@@ -66,6 +66,7 @@ func (h *Host) newClaims() *claims.Claims {
 			return sum.Sum64()
 		},
 		Last:         broadcastOf(h).Last,
+		Next:         broadcastOf(h).Next,
 		KeepsHistory: func() bool { return true },
 		Read:         func(from register.Instance) []register.Value { return h.History.read(from, 0) },
 		Beside: func(work, done func()) {

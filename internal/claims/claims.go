@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"paxon/internal/wait"
 	"paxon/register"
 	"paxon/tob"
 	"paxon/tob/frame"
@@ -15,8 +16,9 @@ type Host struct {
 	Digest func(payload []byte) uint64
 	// Last is TOB.Last.
 	Last func(c tob.Client) tob.ClientState
-	// KeepsHistory reports whether the process delivers. One that does not has nothing to compare a payload
-	// with, so its claims keep the outcomes of the broadcast.
+	// Next is TOB.Next.
+	Next func() register.Instance
+	// KeepsHistory reports whether the process delivers.
 	KeepsHistory func() bool
 	// Beside runs work outside of the event loop, and afterwards done on it.
 	Beside func(work, done func())
@@ -36,6 +38,8 @@ type Claims struct {
 	sweepAt int // At this size, last drops the clients that the broadcast has forgotten.
 
 	waiting map[tob.Client][]claim // In the order of their outcomes. The first of each is being looked up.
+	waiters int                    // How many claims that is in all.
+	paused  reader                 // Of the last lookup. The next one of its client may read on there.
 }
 
 // digest is the hash of a payload. It is 0 only if the payload is not known.
@@ -97,10 +101,13 @@ func (cs *Claims) noteDigest(offset int, payload []byte) {
 
 // remember notes the last message of a client. It ignores the zero message.
 func (cs *Claims) remember(m *tob.Broadcast) {
-	if m.Sequence == 0 {
-		return
+	if m.Sequence > 0 {
+		cs.noteLast(m.Client, lastMessage{m.Sequence, cs.host.digestOf(m.Payload)})
 	}
-	cs.last[m.Client] = lastMessage{m.Sequence, cs.host.digestOf(m.Payload)}
+}
+
+func (cs *Claims) noteLast(c tob.Client, m lastMessage) {
+	cs.last[c] = m
 	if len(cs.last) < cs.sweepAt {
 		return
 	}
@@ -108,18 +115,26 @@ func (cs *Claims) remember(m *tob.Broadcast) {
 	cs.sweepAt = 2*len(cs.last) + fewestSwept
 }
 
+// Waiting returns how many claims wait for a lookup, or behind one.
+func (cs *Claims) Waiting() int { return cs.waiters }
+
 // Call is consecutive messages of one client that a caller has submitted together.
 type Call struct {
 	claims *Claims
 	client tob.Client
-	first  uint64 // The sequence of the message with index 0.
+	first  uint64            // The sequence of the message with index 0.
+	begun  register.Instance // All instances below were decided before the call.
+	gone   <-chan struct{}
 	done   tob.Done
 }
 
 // Call begins a call whose first message has a sequence. Done gets the outcome of each message, once it is
 // judged. The outcomes of one client keep their order.
-func (cs *Claims) Call(c tob.Client, sequence uint64, done tob.Done) *Call {
-	return &Call{cs, c, sequence, done}
+//
+// Gone is closed once the caller has left, and may be nil. From then on, the history is not searched for the
+// call, and its retries end as tob.Forgotten.
+func (cs *Claims) Call(c tob.Client, sequence uint64, gone <-chan struct{}, done tob.Done) *Call {
+	return &Call{cs, c, sequence, cs.host.Next(), gone, done}
 }
 
 // Claim notes the payload of the message with an index. Its result is the done for TOB.BroadcastOne. The
@@ -131,8 +146,8 @@ func (c *Call) Claim(index int, payload []byte) tob.Done {
 }
 
 // Single is Call and Claim for a message that comes alone. Its result is the done for TOB.BroadcastAs.
-func (cs *Claims) Single(m tob.Broadcast, done tob.Done) func(tob.Outcome) {
-	end := cs.Call(m.Client, m.Sequence, done).Claim(0, m.Payload)
+func (cs *Claims) Single(m tob.Broadcast, gone <-chan struct{}, done tob.Done) func(tob.Outcome) {
+	end := cs.Call(m.Client, m.Sequence, gone, done).Claim(0, m.Payload)
 	return func(o tob.Outcome) { end(0, 1, o) }
 }
 
@@ -157,6 +172,11 @@ func (c *claim) compare(delivered digest, at tob.Position) {
 	}
 }
 
+// forget closes a claim that cannot be compared.
+func (c *claim) forget() { c.open, c.outcome = false, tob.Outcome{Status: tob.Forgotten} }
+
+func (c *claim) abandoned() bool { return wait.Closed(c.call.gone) }
+
 func (c *claim) tell() { c.call.done(c.index, 1, c.outcome) }
 
 // end takes an outcome from the broadcast.
@@ -172,6 +192,7 @@ func (cs *Claims) end(c *claim) {
 		return
 	}
 	cs.waiting[client] = append(cs.waiting[client], *c)
+	cs.waiters++
 	if !busy {
 		cs.resume(client)
 	}
@@ -179,10 +200,25 @@ func (cs *Claims) end(c *claim) {
 
 // judge compares a claim with what is in memory, or else opens it.
 func (cs *Claims) judge(c *claim) {
-	if delivered := cs.recall(c); delivered != 0 {
+	if !cs.host.KeepsHistory() {
+		cs.judgeUnseen(c)
+	} else if delivered := cs.recall(c); delivered != 0 {
 		c.compare(delivered, c.outcome.Position)
 	} else {
-		c.open = cs.host.KeepsHistory()
+		c.open = true
+	}
+}
+
+// judgeUnseen judges a claim at a process that never sees a delivered payload. The first claim of a sequence
+// there counts as the delivered message, unless its instance was decided before the call.
+func (cs *Claims) judgeUnseen(c *claim) {
+	own, last := lastMessage{c.sequence(), c.own}, cs.last[c.call.client]
+	switch {
+	case c.outcome.Status != tob.Delivered, own == last:
+	case own.sequence <= last.sequence, c.outcome.Position.Instance < c.call.begun:
+		c.forget()
+	default:
+		cs.noteLast(c.call.client, own)
 	}
 }
 
@@ -201,11 +237,12 @@ func (cs *Claims) recall(c *claim) digest {
 	return 0
 }
 
-// resume tells the first outcomes of a client, up to an open claim. It has all open ones looked up.
+// resume tells the first outcomes of a client, up to an open claim. It has the open ones looked up.
 func (cs *Claims) resume(client tob.Client) {
 	for len(cs.waiting[client]) > 0 && !cs.waiting[client][0].open {
 		c := cs.waiting[client][0]
 		cs.waiting[client] = cs.waiting[client][1:]
+		cs.waiters--
 		c.tell()
 	}
 	if len(cs.waiting[client]) == 0 {
@@ -214,7 +251,9 @@ func (cs *Claims) resume(client tob.Client) {
 	}
 	some := slices.Clone(cs.waiting[client]) // More may come during the work.
 	last := cs.host.Last(client).Position.Instance
-	cs.host.Beside(func() { cs.host.lookUp(client, some, last) }, func() {
+	r := cs.paused
+	cs.host.Beside(func() { r.lookUp(&cs.host, some, last) }, func() {
+		cs.paused = r
 		copy(cs.waiting[client], some)
 		cs.resume(client)
 	})

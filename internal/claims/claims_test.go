@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"hash/maphash"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,10 +24,13 @@ type process struct {
 	work    []func()
 	read    int // Bytes.
 	remote  bool
+	window  register.Instance // How many batches a read returns.
+	gone    chan struct{}     // Of the next calls.
+	onRead  func()
 }
 
 func newProcess() *process {
-	p := &process{first: 1, table: map[tob.Client]tob.ClientState{}}
+	p := &process{first: 1, window: 2, onRead: func() {}, table: map[tob.Client]tob.ClientState{}}
 	p.restart()
 	return p
 }
@@ -36,10 +40,12 @@ func (p *process) restart() {
 	p.Claims = claims.New(claims.Host{
 		Digest:       func(payload []byte) uint64 { return maphash.Bytes(seed, payload) },
 		Last:         func(c tob.Client) tob.ClientState { return p.table[c] },
+		Next:         p.next,
 		KeepsHistory: func() bool { return !p.remote },
 		Beside:       func(work, done func()) { p.work = append(p.work, work, done) },
 		Read: func(from register.Instance) (batches []register.Value) {
-			for l := from; l >= p.first && l < min(from+2, p.next()) && l != p.damaged; l++ {
+			p.onRead()
+			for l := from; l >= p.first && l < min(from+p.window, p.next()) && l != p.damaged; l++ {
 				batches = append(batches, p.batches[l-1])
 				p.read += len(p.batches[l-1])
 			}
@@ -88,7 +94,7 @@ func (p *process) claim(
 	c tob.Client, sequence uint64, payload []byte, done func(tob.Outcome),
 ) func(tob.Outcome) {
 	m := tob.Broadcast{Client: c, Sequence: sequence, Payload: payload}
-	return p.Single(m, func(_, _ int, o tob.Outcome) { done(o) })
+	return p.Single(m, p.gone, func(_, _ int, o tob.Outcome) { done(o) })
 }
 
 // retry returns the outcome of a true retry.
@@ -217,11 +223,119 @@ func TestADamagedBatchIsNotCalledDelivered(t *testing.T) {
 	require.Equal(t, delivered(tob.Position{Instance: 2}), p.retry(c, 2))
 }
 
-func TestAProcessWithoutAHistoryKeepsTheOutcome(t *testing.T) {
-	p := newProcess()
+func TestAProcessWithoutAHistoryTellsAUsedSequence(t *testing.T) {
+	p, c := newProcess(), client(1)
 	p.remote = true
-	want := delivered(tob.Position{Instance: 7})
-	var got tob.Outcome
-	p.claim(client(1), 1, nil, func(o tob.Outcome) { got = o })(want)
-	require.Equal(t, want, got)
+	var got []tob.Outcome
+	note := func(o tob.Outcome) { got = append(got, o) }
+	forgotten, first := tob.Outcome{Status: tob.Forgotten}, delivered(tob.Position{Instance: 1})
+	winner, rival := p.claim(c, 1, []byte("a"), note), p.claim(c, 1, []byte("rival"), note)
+	p.batches = append(p.batches, nil)
+	winner(first)
+	rival(first)
+	p.claim(c, 1, []byte("other"), note)(first)
+	p.claim(c, 1, []byte("a"), note)(first)
+	p.batches = append(p.batches, nil) // Another process has sent message 2.
+	p.claim(c, 2, []byte("b"), note)(delivered(tob.Position{Instance: 2}))
+	require.Equal(t, []tob.Outcome{first, forgotten, forgotten, first, forgotten}, got)
+	require.Empty(t, p.work)
+}
+
+// slowSender returns a restarted process, in whose history each message of a client has its own instance. So
+// many instances of another client follow each.
+func slowSender(messages, between int) (p *process, rows []tob.ClientState, bytes int) {
+	p = newProcess()
+	for range messages {
+		rows = append(rows, p.deliver(client(1))...)
+		for range between {
+			p.deliver(client(2))
+		}
+	}
+	for _, batch := range p.batches {
+		bytes += len(batch)
+	}
+	p.window = 1000
+	p.restart()
+	return p, rows, bytes
+}
+
+// repeatAll repeats messages, and awaits the answers after each group. It returns how many were right.
+func (p *process) repeatAll(rows []tob.ClientState, group int) (right int) {
+	for some := range slices.Chunk(rows, group) {
+		for _, m := range some {
+			p.repeat(m.Client, m.Sequence, payloadOf(m.Client, m.Sequence), func(o tob.Outcome) {
+				if o == delivered(m.Position) {
+					right++
+				}
+			})
+		}
+		p.finish()
+	}
+	return right
+}
+
+func TestARepeatedStreamReadsEachBatchOnce(t *testing.T) {
+	for _, between := range []int{0, 7} {
+		for _, group := range []int{1, 100, 3000} {
+			p, rows, bytes := slowSender(3000, between)
+			require.Equal(t, len(rows), p.repeatAll(rows, group))
+			require.LessOrEqual(t, p.read, bytes, "groups of %d, %d instances between", group, between)
+			require.Zero(t, p.Waiting())
+		}
+	}
+}
+
+func TestALookupEndsWithItsCaller(t *testing.T) {
+	p, rows, _ := slowSender(3, 5000)
+	p.window = 2
+	gone, reads := make(chan struct{}), 0
+	p.gone = gone
+	var left []tob.Status
+	for _, m := range rows[1:] {
+		p.repeat(m.Client, m.Sequence, nil, func(o tob.Outcome) { left = append(left, o.Status) })
+	}
+	p.onRead = func() {
+		if reads++; reads == 10 {
+			close(gone)
+		}
+	}
+	p.finish()
+	require.Equal(t, 10, reads)
+	require.Equal(t, []tob.Status{tob.Forgotten, tob.Forgotten}, left)
+	p.gone = nil
+	require.Equal(t, 1, p.repeatAll(rows[2:], 1), "the next caller gets the truth")
+}
+
+func TestALongLookupAnswersInParts(t *testing.T) {
+	p, c, payload := newProcess(), client(1), make([]byte, 1<<20)
+	const count = 40
+	for sequence := range uint64(count) {
+		m := tob.Broadcast{Client: c, Sequence: sequence + 1, Payload: payload}
+		p.batches = append(p.batches, tob.AppendFrame(nil, m))
+	}
+	p.table[c] = tob.ClientState{Client: c, Sequence: count, Position: tob.Position{Instance: count}}
+	var readBefore []int
+	for sequence := range uint64(count) {
+		p.repeat(c, sequence+1, payload, func(o tob.Outcome) {
+			require.Equal(t, delivered(tob.Position{Instance: register.Instance(sequence + 1)}), o)
+			readBefore = append(readBefore, p.read)
+		})
+	}
+	p.finish()
+	require.Len(t, readBefore, count)
+	require.Less(t, readBefore[1], p.read*2/3)
+}
+
+// BenchmarkRepeat shows that the time and the bytes for each message do not grow with their number.
+func BenchmarkRepeat(b *testing.B) {
+	for _, messages := range []int{20_000, 200_000} {
+		b.Run(fmt.Sprint(messages), func(b *testing.B) {
+			p, rows, bytes := slowSender(messages, 0)
+			for b.Loop() {
+				require.Equal(b, messages, p.repeatAll(rows, 1<<14))
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*messages), "ns/message")
+			b.ReportMetric(float64(p.read)/float64(b.N*bytes), "reads/batch")
+		})
+	}
 }

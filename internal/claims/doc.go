@@ -10,4 +10,7 @@
 //  3. the history, beside the event loop.
 //
 // The claim ends as tob.Forgotten if none of them has the message. Nothing here is stored or sent.
+//
+// A process without a history sees no delivered payload. A claim ends as tob.Forgotten there if the process
+// knows that its sequence was used before the call, unless it repeats the client's last claim at that process.
 package claims

@@ -116,9 +116,13 @@ func (h *handler) deliver(
 ) (tob.Position, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout-body.waited)
 	defer cancel()
-	if m.Sequence == 0 || h.node.Founding() != nil {
+	if m.Sequence > 0 {
+		ctx = node.Abandonable(ctx)
+	}
+	if m.Sequence == 0 || h.node.Founding() != nil || !h.node.KeepsHistory() {
 		// Without a sequence, the client cannot send it again safely once it was accepted. So wait for a
-		// leader before that. A founder that waits accepts no message at all.
+		// leader before that. A founder that waits accepts no message at all. A process without a history
+		// tells a used sequence only once it has heard how far the cluster has come.
 		if err := h.node.AwaitLeader(ctx); err != nil {
 			return tob.Position{}, err
 		}

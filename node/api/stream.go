@@ -101,7 +101,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithCancel(r.Context())
 	context.AfterFunc(ctx, s.stop)
 	var helpers sync.WaitGroup
-	helpers.Go(func() { s.read(ctx, r.Body) })
+	helpers.Go(func() { s.read(node.Abandonable(ctx), r.Body) })
 	helpers.Go(func() { s.watch(ctx) })
 
 	w.Header().Set("Content-Type", msgpackType)

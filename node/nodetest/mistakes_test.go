@@ -82,7 +82,7 @@ func TestWhatAFailedTestSays(t *testing.T) {
 				c.Kill(2, 3)
 				c.Broadcast(1, []byte("a"))
 			},
-			says: []string{"a broadcast at p1: context deadline exceeded", "\n  p1 follows no leader"},
+			says: []string{"a broadcast at p1: node: the message was not sent", "\n  p1 follows no leader"},
 		},
 		"an end that does not come": {
 			config: hurried,

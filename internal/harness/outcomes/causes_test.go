@@ -66,6 +66,7 @@ var causes = []cause{
 	sentinel(machine.ErrTicketUsed),
 	sentinel(machine.ErrSessionExpired),
 
+	sentinel(node.ErrNotSent),
 	sentinel(node.ErrExpired),
 	sentinel(node.ErrForgotten),
 	sentinel(node.ErrTaken),

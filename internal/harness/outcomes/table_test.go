@@ -156,7 +156,7 @@ func possibleEffects(err error) []int {
 		return []int{1}
 	case errors.Is(err, machine.ErrNoEffect), errors.Is(err, node.ErrUnsigned), !client.MayBeDelivered(err):
 		return []int{0}
-	case has[*node.TooLargeError](err), has[*node.OverLimitError](err):
+	case errors.Is(err, node.ErrNotSent), has[*node.TooLargeError](err), has[*node.OverLimitError](err):
 		return []int{0}
 	case has[*node.ConfigError](err), has[*tob.EditError](err):
 		return []int{0}

@@ -204,6 +204,9 @@ func (o *operator) note(a answer) {
 		o.measure(o.hosts[a.by]) // The answer may precede the call of DeliverBatch.
 		o.ledger.mark(o.witness.undelivered())
 	}
+	if errors.Is(a.err, node.ErrNotSent) {
+		o.ledger.unsent = append(o.ledger.unsent, a.value)
+	}
 	if errors.Is(a.err, node.ErrExpired) && !o.fewClients && o.origin == nil {
 		o.fail(Serves, "%v expires a client, and the table has room for all", a.by)
 	}

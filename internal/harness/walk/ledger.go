@@ -28,6 +28,7 @@ type ledger struct {
 	order        map[register.Instance]sight
 	places       map[string]tob.Position
 	acknowledged []receipt
+	unsent       []string // The values whose writes have failed without an effect.
 	marks        []mark
 }
 
@@ -83,6 +84,11 @@ func (l *ledger) compare(who string, v view) error {
 				return fmt.Errorf("%s has %s at %v, which is at %v already", who, r.value, r.at, at)
 			}
 			l.places[r.value], has[r] = r.at, true
+		}
+	}
+	for _, value := range l.unsent {
+		if at, seen := l.places[value]; seen {
+			return fmt.Errorf("%s is at %v, and its write has failed without an effect", value, at)
 		}
 	}
 	for _, r := range l.acknowledged {

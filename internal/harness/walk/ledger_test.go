@@ -15,11 +15,15 @@ func TestTheLedgerFindsEachBreakOfOneOrder(t *testing.T) {
 		"p2 has [x] at 1, and the backup has [a]":   {1, [][]string{{"x"}}},
 		"p2 has a at 4/0, which is at 1/0 already":  {3, [][]string{{"d"}, {"a"}}},
 		"p2 lacks d, which was acknowledged at 3/0": {2, [][]string{{"b", "c"}}},
+
+		"x is at 4/0, and its write has failed without an effect": {3, [][]string{{"d"}, {"x"}}},
+
 		"": {3, [][]string{{"d"}, {"e"}}},
 	} {
 		l := newLedger(listed([]string{"a"}))
 		require.NoError(t, l.compare("p1", view{1, [][]string{{"a"}, {"b", "c"}}}))
 		l.acknowledge(tob.Position{Instance: 3}, "d")
+		l.unsent = []string{"x"}
 		if err := l.compare("p2", v); expected == "" {
 			require.NoError(t, err)
 		} else {

@@ -79,9 +79,11 @@ func (b *broadcaster) writeNamed(ctx context.Context, payload []byte) (at tob.Po
 	if err != nil {
 		return at, err
 	}
-	b.last.Sequence, b.last.Payload = b.last.Sequence+1, payload
-	at, err = b.node.BroadcastAs(ctx, b.last)
-	b.unanswered = err != nil
+	next := tob.Broadcast{Client: b.last.Client, Sequence: b.last.Sequence + 1, Payload: payload}
+	at, err = b.node.BroadcastAs(ctx, next)
+	if !errors.Is(err, node.ErrNotSent) { // Otherwise the sequence is still free.
+		b.last, b.unanswered = next, err != nil
+	}
 	return at, err
 }
 
