@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/seasons/catalog"
 )
@@ -55,7 +56,7 @@ func TestTheAttachmentsOfAVariant(t *testing.T) {
 func TestWhatRolesAddToAGreeting(t *testing.T) {
 	n := unopened(t, Config{Variant: "cheap", Process: 1})
 	c := link.Config{Variant: "cheap,"}
-	attached[*roles](t, n).links(&c)
+	attached[*roles](t, n).links(&c, nil)
 	require.Equal(t, fmt.Sprint("cheap, checkpoint-batches=", n.options.Limits.CheckpointBatches), c.Variant)
 }
 
@@ -64,7 +65,7 @@ func TestOnlyProcessesAmongLiarsMustAgreeOnTheLimitsOfAProposal(t *testing.T) {
 	compared := func(n *Node) string {
 		var c link.Config
 		for _, a := range n.attachments {
-			a.links(&c)
+			a.links(&c, new(greeting.Rules))
 		}
 		return c.Variant
 	}

@@ -19,10 +19,12 @@ import (
 // part until all founders have agreed on one charter, which names the directory of each:
 //
 //  1. Beyond loopback, it first listens for listeningTime. If the cluster has grown, its other members dial
-//     the founder meanwhile, and refuse the new directory.
+//     the founder meanwhile, and refuse the new directory. Its offers name no start until then, so that no
+//     charter names a directory that may still change.
 //  2. It stores one charter, for good. That is the first one that a founder offers with this directory in it,
-//     or else its own, once all founders are connected and have told the same terms. Until then it remembers
-//     no peer, so its file may be corrected, and any directory may be emptied.
+//     or else its own, once all founders are connected and have told the same terms. Beyond loopback, its
+//     own also needs a person's permission: see Init. Until then it remembers no peer, so its file may be
+//     corrected, and any directory may be emptied.
 //  3. It has founded once each other founder has offered the same charter, or one has founded on it.
 //
 // So each founder that votes knows the directories of all founders, and refuses any other. A founder never
@@ -36,7 +38,7 @@ const listeningTime = 5 * time.Second
 
 // offer is what founders tell each other while one of them waits.
 type offer struct {
-	Lot   string // Names the start of the sender.
+	Lot   string // Names the start of the sender. It is empty while that listens.
 	Terms string // Those of the sender's file. They are empty if it joins.
 	// Directories are the sender's charter, in the order of the founders' ids. They are empty without one.
 	Directories []string
@@ -56,17 +58,21 @@ type founding struct {
 	host    *running
 	waits   atomic.Bool
 	founded chan struct{} // Closed when waits has ended.
+	joins   bool
+	// needsInit says that this founder makes no charter without a permission.
+	needsInit bool
 
-	mu      sync.Mutex // Only the loop changes the fields below, except for greeted.
-	listens bool
-	charter []string // The directory of each founder. It is empty while there is none.
-	offers  map[process.ID]offer
-	greeted map[process.ID]greeting // The last one of each founder while there is no charter.
+	mu        sync.Mutex // Only the loop changes listens, charter and offers.
+	listens   bool       // The listeningTime is not over.
+	permitted bool       // By Init.
+	charter   []string   // The directory of each founder. It is empty while there is none.
+	offers    map[process.ID]offer
+	greeted   map[process.ID]arrivedAs // The last greeting of each founder while there is no charter.
+	callers   map[process.ID]error     // See called.
 }
 
 // foundingHost is what a Node or Registers gives to the founding.
 type foundingHost struct {
-	loop     *loop
 	founders []process.ID // In ascending order.
 	// terms describes what the files of all founders must have in common. It is empty for a newcomer.
 	terms string
@@ -76,53 +82,53 @@ type foundingHost struct {
 	reconnect func(p process.ID)
 }
 
-type greeting struct {
+// arrivedAs is how a peer has greeted.
+type arrivedAs struct {
 	directory string
 	start     storage.Start
 }
 
-// openFounding reads how far the founding has come, and wraps the greetings.
-func (r *running) openFounding(c *link.Config, h foundingHost) error {
+// openFounding reads how far the founding has come.
+func (r *running) openFounding(h foundingHost, c Config) error {
 	stored, err := r.storage.Charter()
 	if err != nil {
 		return err
 	}
 	f := &founding{
-		foundingHost: h, host: r, founded: make(chan struct{}),
-		offers: map[process.ID]offer{}, greeted: map[process.ID]greeting{},
+		foundingHost: h, host: r, founded: make(chan struct{}), joins: c.Join,
+		offers: map[process.ID]offer{}, greeted: map[process.ID]arrivedAs{}, callers: map[process.ID]error{},
 	}
-	r.founding, h.loop.founding = f, f
+	r.founding, r.core.founding = f, f
 	f.waits.Store(stored.Waits)
 	if !stored.Waits {
 		close(f.founded)
 	}
 	at, tcp := r.port.listener.Addr().(*net.TCPAddr)
 	f.listens = stored.Blank() && tcp && !at.IP.IsLoopback()
+	if f.listens && !c.AutoInit {
+		continues, err := restored(c, r.home.Storage.FS)
+		if err != nil {
+			return err
+		}
+		f.needsInit = !continues
+	}
 	if len(stored.Directories) > 0 {
 		f.founders = slices.Sorted(maps.Keys(stored.Directories))
 		for _, p := range f.founders {
 			f.charter = append(f.charter, stored.Directories[p])
 		}
 	}
-	c.Features = append(c.Features, featureCharter)
-	met := c.Met
-	c.Met = func(p process.ID, directory string, s link.Start) error {
-		if f.note(p, greeting{directory, storage.Start(s)}) {
-			return nil
-		}
-		return met(p, directory, s)
-	}
 	return f.remember(f.charter) // This also mends a lost peers.json.
 }
 
 // note keeps a greeting in memory, and reports whether that is all that may be done with it. It runs on the
 // goroutine of the greeting.
-func (f *founding) note(p process.ID, g greeting) bool {
+func (f *founding) note(p process.ID, directory string, s link.Start) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	blank := f.waits.Load() && len(f.charter) == 0
 	if blank {
-		f.greeted[p] = g
+		f.greeted[p] = arrivedAs{directory, storage.Start(s)}
 	}
 	return blank
 }
@@ -145,7 +151,6 @@ func (f *founding) start() error {
 	if !f.waits.Load() {
 		return nil
 	}
-	f.loop.network.muted = true
 	if err := f.step(); err != nil || !f.waits.Load() {
 		return err
 	}
@@ -165,8 +170,19 @@ func (f *founding) listen() {
 		f.mu.Lock()
 		f.listens = false
 		f.mu.Unlock()
-		f.advance()
+		f.listeningChanged()
 	})
+}
+
+// stillListens reports whether no charter may name this directory yet. The caller has locked mu.
+func (f *founding) stillListens() bool {
+	return len(f.charter) == 0 && (f.listens || len(f.callers) > 0)
+}
+
+// listeningChanged follows each change of stillListens.
+func (f *founding) listeningChanged() {
+	f.tellAll()
+	f.advance()
 }
 
 // connected is called when a peer is connected, also again.
@@ -177,22 +193,18 @@ func (f *founding) connected(p process.ID) {
 	}
 }
 
-// takes handles a packet unless it is for the parts, and reports whether it has done so.
-func (f *founding) takes(from process.ID, p retransmit.Packet) bool {
-	o, isOffer := p.Body.(offer)
+// hear handles an offer.
+func (f *founding) hear(from process.ID, o offer) {
 	if !f.waits.Load() {
-		if isOffer {
-			f.answer(from, o)
-		}
-		return isOffer
+		f.answer(from, o)
+		return
 	}
-	if isOffer && slices.Contains(f.founders, from) {
+	if slices.Contains(f.founders, from) {
 		f.mu.Lock()
 		f.offers[from] = o
 		f.mu.Unlock()
 		f.advance()
 	}
-	return true
 }
 
 // answer handles an offer after the founding.
@@ -207,6 +219,11 @@ func (f *founding) answer(from process.ID, o offer) {
 func (f *founding) tell(p process.ID) {
 	s := f.host.storage
 	o := offer{Lot: s.Start().Lot, Terms: f.terms, Directories: f.charter, Waits: f.waits.Load()}
+	f.mu.Lock()
+	if f.stillListens() {
+		o.Lot = ""
+	}
+	f.mu.Unlock()
 	f.host.links.Send(p, retransmit.Packet{From: s.Incarnation(), Body: o})
 }
 
@@ -259,7 +276,7 @@ func (f *founding) choose() []string {
 	absent := f.absent()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.listens {
+	if f.stillListens() {
 		return nil
 	}
 	own := slices.Index(f.founders, f.host.id)
@@ -270,13 +287,13 @@ func (f *founding) choose() []string {
 			return o.Directories
 		}
 	}
-	if len(absent) > 0 {
+	if len(absent) > 0 || f.awaitsInit() {
 		return nil
 	}
 	charter := make([]string, len(f.founders))
 	for i, p := range f.founders {
 		o, g := f.offers[p], f.greeted[p]
-		alike := o.Lot == g.start.Lot && o.Terms == f.terms && len(o.Directories) == 0
+		alike := o.Lot != "" && o.Lot == g.start.Lot && o.Terms == f.terms && len(o.Directories) == 0
 		switch {
 		case p == f.host.id:
 			charter[i] = f.host.storage.Directory()
@@ -347,7 +364,7 @@ func (f *founding) found() error {
 		return err
 	}
 	f.waits.Store(false)
-	f.host.setMuted()
+	f.host.tryGate()
 	close(f.founded)
 	f.host.log.WithField("founders", names(f.founders)).Info("the cluster is founded")
 	f.tellAll()

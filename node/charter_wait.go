@@ -1,11 +1,13 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
 
 	"paxon/internal/report"
+	"paxon/process"
 )
 
 // remindTime is how often a waiting founder repeats its offer, and checks whether its log is up to date.
@@ -13,8 +15,8 @@ const remindTime = time.Second
 
 const foundersManual = `see "Founders" in docs/members.md`
 
-// Founding returns a *StalledError while this process is a founder that waits for the other founders, and nil
-// afterwards. The error says whom it awaits. Such a process has never voted, and decides nothing.
+// Founding returns a *StalledError while this process is a founder that waits for the other founders or for
+// Init, and nil afterwards. The error says what it awaits. Such a process has never voted.
 func (r *running) Founding() error {
 	if !r.founding.waits.Load() {
 		return nil
@@ -76,34 +78,56 @@ func (f *founding) reason() string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	waits := fmt.Sprintf("%v is on a new directory, and %s", f.host.id, report.Founding)
+	if why := f.calledBy(); why != "" {
+		return waits + ": " + why
+	}
+	fact, advice := f.obstacle(absent)
+	if !f.awaitsInit() {
+		return fmt.Sprintf("%s: %s: %s", waits, cmp.Or(fact, "not all founders have agreed yet"), advice)
+	}
+	if fact != "" {
+		fact = "; besides, " + fact
+	}
+	return fmt.Sprintf("%s: if the cluster is new, run \"paxon init\" once, at one founder; otherwise stop "+
+		"%v, and look for the missing directories: correct dir or the mount%s: %s",
+		waits, f.host.id, fact, foundersManual)
+}
+
+// obstacle returns what keeps the founders from agreeing, apart from a missing permission, and what to do.
+// The fact is empty if none is known. The caller has locked mu.
+func (f *founding) obstacle(absent []process.ID) (fact, advice string) {
 	ranBefore := fmt.Sprintf("if %v has run before, stop it, and correct dir or the mount", f.host.id)
+	missing := "it is not connected to " + names(absent)
 	switch {
 	case len(absent) > 0 && f.clusterExists():
-		return fmt.Sprintf("%s: it is not connected to %s: %s; otherwise keep peers as it is, because the "+
-			"cluster exists already: start the missing founders, or replace %v by a process with a new "+
-			"number: %s", waits, names(absent), ranBefore, f.host.id, foundersManual)
+		return missing, fmt.Sprintf("%s; otherwise keep peers as it is, because the cluster exists already: "+
+			"start the missing founders, or replace %v by a process with a new number: %s",
+			ranBefore, f.host.id, foundersManual)
 	case len(absent) > 0 && len(f.charter) > 0:
-		return fmt.Sprintf("%s: it is not connected to %s: start all founders on the directories that they "+
-			"have just used; if one is lost, %s", waits, names(absent), foundersManual)
+		return missing, "start all founders on the directories that they have just used; if one is lost, " +
+			foundersManual
 	case len(absent) > 0:
-		return fmt.Sprintf("%s: it is not connected to %s: %s; otherwise start all founders, or, if the "+
-			"cluster has never served, list only the present ones under peers and add the others later: "+
-			"first %s", waits, names(absent), ranBefore, foundersManual)
+		return missing, ranBefore + "; otherwise start all founders, or, if the cluster has never served, " +
+			"list only the present ones under peers and add the others later: first " + foundersManual
 	case f.listens:
-		return fmt.Sprintf("%s: it listens for %v whether a member knows it: %s",
-			waits, listeningTime, ranBefore)
+		return fmt.Sprintf("it listens for %v whether a member knows it", listeningTime), ranBefore
 	}
 	for _, p := range f.others() {
 		switch o, told := f.offers[p]; {
 		case !told || o.accepts() || o.Terms == f.terms:
 		case o.Terms == "":
-			return fmt.Sprintf("%s: the file of %v has join: %s", waits, p, foundersManual)
+			return fmt.Sprintf("the file of %v has join", p), foundersManual
 		default:
-			return fmt.Sprintf("%s: its founders are %s, and those of %v are %.200s: correct the wrong "+
-				"file; a newcomer needs join", waits, f.terms, p, o.Terms)
+			return fmt.Sprintf("its founders are %s, and those of %v are %.200s", f.terms, p, o.Terms),
+				"correct the wrong file; a newcomer needs join"
 		}
 	}
-	return fmt.Sprintf("%s: not all founders have agreed yet: if that lasts, %s", waits, foundersManual)
+	for _, p := range f.others() {
+		if o, told := f.offers[p]; told && o.Waits && o.Lot == "" {
+			return fmt.Sprintf("%v still listens whether a member knows it", p), "if that lasts, see its log"
+		}
+	}
+	return "", "if that lasts, " + foundersManual
 }
 
 // clusterExists reports whether another founder has told that it votes. A shorter list of peers could then

@@ -1,11 +1,9 @@
 package node
 
 import (
-	"cmp"
 	"errors"
-	"fmt"
 
-	"paxon/caspaxos"
+	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/wire"
 )
@@ -55,30 +53,60 @@ func (c Config) CheckDirectoryOf(accept func(variant string) error) error {
 
 func (c Config) inspect(variant, records string) error {
 	signer, _ := c.signer() // CheckFiles returns the error.
-	_, err := storage.Inspect(c.Dir, storage.Identity{
+	if _, err := storage.Inspect(c.Dir, c.identity(variant, records, signer), c.Storage); err != nil {
+		return AtKey("dir", err)
+	}
+	return c.checkObstacle()
+}
+
+// identity returns what the directory of a Node must agree with. The signer is nil without keys.
+func (c Config) identity(variant, records string, signer *secure.Signer) storage.Identity {
+	return storage.Identity{
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
-	}, c.Storage)
-	err = cmp.Or(err, c.checkMounted(), c.checkBarred())
-	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage),
-		AtKey("disks", c.checkDisksUnused()))
+	}
 }
 
 // CheckDirectory is Config.CheckDirectory for registers.
 func (c RegistersConfig) CheckDirectory() error {
-	variant, err := c.registers()
+	p, err := c.plan()
 	if err != nil {
 		return err
 	}
-	records, err := wire.New(c.codec(), anys(caspaxos.Records())...)
-	if err != nil {
+	c.Storage.Volatile = !p.variant.Recovers
+	if _, err := storage.Inspect(c.Dir, p.identity, c.Storage); err != nil {
+		return AtKey("dir", err)
+	}
+	if err := p.config.checkObstacle(); err != nil {
 		return err
 	}
-	c.Storage.Volatile = !variant.Recovers
-	_, err = storage.Inspect(c.Dir, storage.Identity{
-		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
-		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
-	}, c.Storage)
-	err = cmp.Or(err, c.founding().checkMounted(), c.founding().checkBarred(), c.checkFounding())
-	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
+	return AtKey("dir", c.checkFounding())
+}
+
+// obstacle returns why no process may start on the directory, whatever its storage has, and the key that is
+// at fault. It changes nothing. Each start asks it, and so does CheckDirectory.
+func (c Config) obstacle() (key string, err error) {
+	for _, o := range []struct {
+		key   string
+		check func() error
+	}{
+		{"dir", c.checkMounted},
+		{"dir", c.checkBarred},
+		{"dir", func() error { return checkRestored(c.Cluster, c.Dir, c.Join, c.Storage) }},
+		{"disks", c.checkDisksUnused},
+	} {
+		if err := o.check(); err != nil {
+			return o.key, err
+		}
+	}
+	return "", nil
+}
+
+// checkObstacle is obstacle with a *ConfigError.
+func (c Config) checkObstacle() error {
+	key, err := c.obstacle()
+	if _, is := errors.AsType[*ConfigError](err); is {
+		return err
+	}
+	return AtKey(key, err)
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -65,42 +66,49 @@ func (e *MembersError) Error() string {
 		e.Process, e.Members, e.Peer, e.Came)
 }
 
-// recognize makes the links refuse a peer with the wrong directory, or with other founders. Members is empty
-// if they are unknown. If this process itself has the wrong directory, it stops. The error says what to do:
-// bring back the right directory, or otherwise.
-func (r *running) recognize(
-	c *link.Config, variant seasons.Variant, members string, otherwise func(process.ID) string,
-) {
+// directoryRules returns the rules of a greeting that all processes have. They refuse a peer with the wrong
+// directory, and stop this process if its own is outdated. The errors say what to do.
+func (r *running) directoryRules(of plan) (rules greeting.Rules) {
 	do := func(p process.ID) string {
-		if !variant.Recovers {
+		if !of.variant.Recovers {
 			return "leave it down: a crash-stop process never comes back, and the others go on without it"
 		}
-		return restore(otherwise(p))
+		return restore(of.otherwise(p))
 	}
-	c.Directory, c.Quorate = r.storage.Directory(), r.quorate
-	c.Recognize = func(p process.ID, directory string) error {
+	recognize := func(p process.ID, directory string) error {
 		first, _ := r.storage.Seen(p)
 		if first == "" || first == directory {
 			return nil
 		}
 		return &strangerError{process: p, came: directory, expected: first, do: do(p)}
 	}
-	c.Introduce = func(to process.ID) link.Introduction {
-		return r.remind(to, link.Introduction{Members: members, Lot: r.storage.Start().Lot})
+	rules.Directory = greeting.Rule{
+		Recognize: recognize,
+		Remember: func(p process.ID, directory string, s link.Start) error {
+			if first, err := r.storage.Recognize(p, directory); err != nil || first != directory {
+				return errors.Join(err, recognize(p, directory))
+			}
+			return r.storage.Meet(p, storage.Start(s))
+		},
 	}
-	c.Judge = func(p process.ID, i link.Introduction) error {
-		if members != "" && i.Members != "" && i.Members != members {
-			return &MembersError{Process: r.id, Peer: p, Members: members, Came: i.Members}
-		}
-		return r.judgeCopy(p, i, do(r.id))
+	rules.Copy = greeting.Rule{
+		Tell:  r.remind,
+		Judge: func(p process.ID, i link.Introduction) error { return r.judgeCopy(p, i, do(r.id)) },
 	}
-	c.Met = func(p process.ID, directory string, s link.Start) error {
-		if first, err := r.storage.Recognize(p, directory); err != nil || first != directory {
-			return errors.Join(err, c.Recognize(p, directory))
-		}
-		return r.storage.Meet(p, storage.Start(s))
+	return rules
+}
+
+// foundersRule refuses a peer with other founders. A process that has joined knows none.
+func foundersRule(self process.ID, founders string) greeting.Rule {
+	return greeting.Rule{
+		Tell: func(_ process.ID, i *link.Introduction) { i.Members = founders },
+		Judge: func(p process.ID, i link.Introduction) error {
+			if founders != "" && i.Members != "" && i.Members != founders {
+				return &MembersError{Process: self, Peer: p, Members: founders, Came: i.Members}
+			}
+			return nil
+		},
 	}
-	c.Disowned = func(err *link.RefusedError) { r.accused(err.Peer, err) }
 }
 
 // replaceOrLeave returns the advice for a process of total order broadcast that has lost its directory.

@@ -45,6 +45,7 @@
 //
 //   - Give all processes the same cluster name, peers, variant and options, and each a directory of its own.
 //     A later process may ask a member for these instead: see Config.Joining.
+//   - Beyond loopback, let a person call Init once, at one founder of a new cluster, or run "paxon init".
 //   - Never start a process without its directory or on an older copy: see below.
 //   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of the
 //     Submit methods, and see of Watch. They must not block, nor call methods that wait for the loop.
@@ -61,9 +62,9 @@
 //	Uses         seasons.Variant, caspaxos, node/link (TCP), node/storage (forced log, history),
 //	             node/disks (shared disks), wire
 //	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, SubmitAllAs, NewClient, Truncate, Edit,
-//	             Admit, Members, Configuration, Backup, Status, Healthy, Ready, Fail, Close
+//	             Admit, Members, Configuration, Backup, Status, Healthy, Ready, Init, Fail, Close
 //	             Registers: Change, Begin, Read, Submit, List, Edit, Reconfigure, ReconfigureProposers,
-//	             Status, Fail, Close
+//	             Status, Init, Fail, Close
 //	Indications  Node: Config.Deliver, Config.DeliverBatch, Deliveries, Cursor, Done
 //	             Registers: Watch, Done
 //
@@ -128,6 +129,15 @@ package node
 //	rowTable     Rows                 Host.Rows from Config.Memory
 //	keys         Liars                Host.Signer from Config.Keys; links that distrust; evidence
 //
+// # A start
+//
+// Both kinds of process start by the one sequence in start.go. Three places decide whether a process takes
+// part:
+//
+//	Config.obstacle         whether it may start on its directory at all
+//	gate.go                 whether it may vote; its parts start only then
+//	node/internal/greeting  whether it may talk to a peer
+//
 // # Founders stay
 //
 // Config.Peers are the processes that a Node's cluster began with, and only Edit changes the members. Two
@@ -140,7 +150,8 @@ package node
 // Status.
 //
 // A founder on a new directory takes no part until all founders have agreed on the directory of each: see
-// charter.go. Until then its list may be corrected, and Founding says whom it awaits.
+// charter.go. Beyond loopback, one of them also needs Init. Until then its list may be corrected, and
+// Founding says what it awaits.
 //
 // The founders of a process with Join are not compared. A directory of Registers keeps its founders and
 // quorums from the founding until the members change. Its greetings refuse quorums that miss its own.

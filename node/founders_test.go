@@ -98,3 +98,35 @@ func TestNewcomersOfRegistersMaySetAForgottenJoin(t *testing.T) {
 		require.ErrorAs(t, c.set(2, 1, time.Second), new(*node.NotMemberError))
 	})
 }
+
+// p2 and p3 are newcomers to the store of p1. They restart without Join before they are added.
+func TestNewcomersOfRegistersThatDropJoinWaitAsFounders(t *testing.T) {
+	joining := []process.ID{}
+	withRegisters(t, joiningLater(&joining), func(t *testing.T, c *keyed) {
+		t.Helper()
+		c.Stop()
+		joining = []process.ID{2, 3}
+		c.start("second", 2, 3)
+		c.Stop()
+		joining = nil
+		c.start("second", 2, 3)
+		require.ErrorContains(t, c.set(2, 1, time.Second), "it is not connected to p1")
+
+		c.start("second", 1) // So a founder whose Join was a mistake need not be emptied.
+		require.NoError(t, c.set(2, 1, time.Second))
+	})
+}
+
+func TestAnAddedMemberOfRegistersMayDropJoin(t *testing.T) {
+	added := false
+	config := nodetest.Config{Configure: func(_ process.ID, c *node.Config) { c.Join = c.Join && !added }}
+	withRegisters(t, config, func(t *testing.T, c *keyed) {
+		t.Helper()
+		c.start("first", 4)
+		c.edit(1, adding([]process.ID{4}))
+		c.Stop(3, 4)
+		added = true
+		c.start("first", 4)
+		require.NoError(t, c.set(4, 1, time.Second))
+	})
+}

@@ -15,7 +15,8 @@ import (
 func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
 	_, n := lonely(t, nil)
 	var c link.Config
-	n.recognize(&c, seasons.Paxos(), "", func(process.ID) string { return "" })
+	advice := func(process.ID) string { return "" }
+	n.directoryRules(plan{variant: seasons.Paxos(), otherwise: advice}).Install(&c)
 	require.NoError(t, c.Met(4, "first", link.Start{}))
 	require.ErrorIs(t, c.Met(4, "other", link.Start{}), link.ErrUnknown)
 	require.NoError(t, c.Met(4, "first", link.Start{}))

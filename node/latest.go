@@ -90,19 +90,6 @@ func (l *latest) begin() {
 	})
 }
 
-// withReads adds the part that AwaitLatest uses. It must come before all wrappers of the host, after which
-// no variant is Surveyable.
-func (n *Node) withReads(v seasons.Variant) seasons.Variant {
-	v = survey.Retrofit(v)
-	broadcast := v.Broadcast
-	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		n.latest.reads = survey.Of(h)
-		n.latest.reads.Lacks = n.lacksSurveys
-		return broadcast(h, parts)
-	}
-	return v
-}
-
 // lacksSurveys reports whether the last greeting of a process has shown that it answers no surveys.
 func (n *Node) lacksSurveys(p process.ID) bool {
 	knows, met := n.links.Knows(p, featureSurveys)

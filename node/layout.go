@@ -14,14 +14,6 @@ import (
 // A program may give its composition any name. So a Survivor takes the layout of a directory from the facts
 // that its process has stored.
 
-// stamp writes down the layout of the directory, once the parts have read it.
-func (n *Node) stamp() error {
-	if err := n.stampPreorder(); err != nil {
-		return err
-	}
-	return n.storage.Stamp()
-}
-
 // holdsRegisters reports whether a directory has the records of CASPaxos. Only a directory that no process
 // has stamped is judged by its variant.
 func holdsRegisters(id storage.Identity) bool {

@@ -16,7 +16,8 @@ type loop struct {
 	card    *memory.Card // Nil without segments.
 	hosted  hosted
 	marks   *marks
-	// founding sees each packet before the parts. It may be nil.
+	gate    gate
+	// founding gets the offers.
 	founding *founding
 	// atATime is after how many packets the guards are evaluated within an iteration, 0 for only at its end.
 	// A process may read more instances at a time than a leader may have open. There would be no room for the
@@ -95,16 +96,20 @@ func (l *loop) handle() {
 		call()
 	}
 	for i, a := range l.mail.packets {
-		if l.atATime > 0 && i > 0 && i%l.atATime == 0 {
+		if l.atATime > 0 && i > 0 && i%l.atATime == 0 && !l.gate.closed {
 			l.hosted.guards()
 		}
-		if l.founding == nil || !l.founding.takes(a.from, a.packet) {
+		if o, is := a.packet.Body.(offer); is {
+			l.founding.hear(a.from, o)
+		} else if !l.gate.closed {
 			l.hosted.receive(a.from, a.packet)
 		}
 	}
 	l.busy = len(l.mail.submissions) > 0
 	for _, s := range l.mail.submissions {
-		s.begin()
+		if !l.gate.holds(s) {
+			s.begin()
+		}
 	}
 	l.mail = mail{
 		emptied(l.mail.calls), emptied(l.mail.packets), emptied(l.mail.submissions),
@@ -119,7 +124,7 @@ func (l *loop) end() {
 		l.launch()
 	}
 	l.hosted.ended()
-	if l.card != nil && l.card.Waiting() > 0 {
+	if l.card != nil && l.card.Waiting() > 0 && !l.gate.closed {
 		l.inbox.post(func() {})
 	}
 }
@@ -130,7 +135,7 @@ const mostPolls = 8
 // launch evaluates the guards, handles what the process has sent to itself and the completions of its
 // card, and writes what it has sent to others.
 func (l *loop) launch() {
-	for polls := 0; ; polls++ {
+	for polls := 0; !l.gate.closed; polls++ {
 		for l.hosted.guards(); l.network.deliverOwn(l.hosted.own); l.hosted.guards() {
 		}
 		if l.card == nil || polls == mostPolls || l.card.Poll() == 0 {

@@ -72,7 +72,7 @@ func (r *running) clear(p process.ID, i link.Introduction) error {
 		if err := r.storage.Clear(p); err != nil {
 			return err
 		}
-		r.inbox.post(r.setMuted)
+		r.tryGate()
 		r.log.WithField("peer", p.String()).Info("a peer that had accused this directory accepts it")
 	}
 	return r.awaitsAccusers()
@@ -89,32 +89,17 @@ func (r *running) awaitsAccusers() error {
 		"or the mount, or replace it: see %[3]s", r.id, names(accusers), stopsManual)}
 }
 
-// stayOut mutes a start on a directory with accusers, before the event loop runs. It is not enough to refuse
-// the peers, because the process may be a quorum by itself.
-func (r *running) stayOut() {
-	if err := r.awaitsAccusers(); err != nil {
-		r.setMuted()
-		r.log.WithError(err).Error("the process takes no part yet")
-	}
-}
-
-// setMuted keeps the process from voting while it waits for the founding, or for an accuser. It runs on the
-// event loop.
-func (r *running) setMuted() {
-	r.founding.loop.network.muted = r.founding.waits.Load() || r.awaitsAccusers() != nil
-}
-
-// remind adds to an introduction what this process has heard of the receiver. The mark is stored at once, or
-// a crash of this process could clear the copy that it has just proved outdated.
-func (r *running) remind(to process.ID, i link.Introduction) link.Introduction {
+// remind adds to an introduction this start, and what this process has heard of the receiver. The mark is
+// stored at once, or a crash of this process could clear the copy that it has just proved outdated.
+func (r *running) remind(to process.ID, i *link.Introduction) {
 	_, last := r.storage.Seen(to)
+	i.Lot = r.storage.Start().Lot
 	i.Seen = link.Start(last)
 	i.Durable = link.Mark(r.storage.MarkOf(to))
 	select {
 	case r.reminded <- struct{}{}:
 	default:
 	}
-	return i
 }
 
 // saveMarks stores the marks of the peers, unless dir has become another directory.

@@ -119,6 +119,29 @@ func TestAProvedCopyIsNoQuorumByItself(t *testing.T) {
 	}
 }
 
+// In shared memory a process needs no message to decide.
+func TestAProvedCopyDecidesNothingInSharedMemory(t *testing.T) {
+	for _, variant := range []string{"grant", "summer"} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c, _ := inSharedMemory(t, variant, nil)
+				c.Stop(1)
+				putBack := keepDirectory(t, c, 1, c.Files(1))
+				c.Start(1)
+				c.Broadcast(1, []byte("precious"))
+				<-time.After(markTime)
+				c.Stop(1)
+				putBack()
+				c.Start(1)
+				require.ErrorAs(t, c.AwaitEnd(1), new(*node.LostDirectoryError))
+				c.Stop()
+				c.Start(1)
+				requireOut(t, c.Node(1), "p1 stays out until")
+			})
+		})
+	}
+}
+
 // The accuser is killed before its regular look at the directory, which stores the marks.
 func TestAProofOutlastsACrashOfTheAccuser(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

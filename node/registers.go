@@ -3,7 +3,6 @@ package node
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -16,7 +15,6 @@ import (
 	"paxon/caspaxos"
 	"paxon/internal/deep"
 	"paxon/internal/report"
-	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/retransmit"
@@ -38,8 +36,6 @@ type Registers struct {
 	keeps   bool                // The registers have stable storage.
 	closing atomic.Bool         // No more requests are accepted.
 	latest  atomic.Pointer[caspaxos.Configuration]
-	built   chan struct{} // Closed once latest is the stored one, or the start has failed.
-	unbuilt error         // Why the parts could not be built. It is set before built is closed.
 	calls   sync.Pool
 	waiters waiters
 }
@@ -53,7 +49,6 @@ type changes struct {
 	room  *semaphore.Weighted
 	over  int64 // How many requests have ended in this iteration.
 
-	held   []*registerCall    // The requests that wait while the network is muted.
 	open   int                // How many requests have begun, and not ended.
 	broken time.Time          // The first reconnect while they wait. An answer makes it zero.
 	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.
@@ -87,10 +82,7 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 func (l *changes) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
 func (l *changes) leads() bool                              { return false }
 
-func (l *changes) guards() {
-	l.beginHeld()
-	l.parts.Turn()
-}
+func (l *changes) guards() { l.parts.Turn() }
 
 func (l *changes) ended() {
 	if l.over > 0 {
@@ -103,8 +95,10 @@ func (l *changes) ended() {
 // it, also after a failure. The errors are those of Open.
 func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	config = deep.Copy(config)
-	home := config.founding()
-	if err := cmp.Or(config.Check(), home.checkMounted(), home.checkBarred()); err != nil {
+	if err := config.Check(); err != nil {
+		return nil, err
+	}
+	if _, err := config.config().obstacle(); err != nil {
 		return nil, err
 	}
 	log, err := config.logger()
@@ -112,41 +106,39 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 		return nil, err
 	}
 	defer func() { awaitLog(log, opened != nil) }()
-	variant, err := config.registers()
-	if err != nil {
-		return nil, err
-	}
 	if config.Listen == "" {
 		config.Listen = config.Peers[config.Process]
 	}
-	r := newRegisters(config, log)
-	if err := r.listen(config.config()); err != nil {
-		return nil, err
-	}
-	defer func() { closeUnless(opened != nil, r.port.listener) }()
-	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
-		return nil, err
-	}
-	records, err := wire.New(r.config.codec(), anys(caspaxos.Records())...)
+	p, err := config.plan()
 	if err != nil {
 		return nil, err
 	}
-	id := storage.Identity{
-		Cluster: config.Cluster, Process: config.Process, Variant: config.variant(),
-		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()), Founds: !config.Join,
-	}
-	if err := r.openStorage(config.Dir, id, config.Storage, variant); err != nil {
+	r := newRegisters(config, log)
+	if err := r.start(r, p); err != nil {
 		return nil, err
-	}
-	if err := r.start(variant, records); err != nil {
-		r.inbox.close()
-		return nil, errors.Join(err, r.closeParts())
 	}
 	return r, nil
 }
 
+// plan returns what a start needs.
+func (c RegistersConfig) plan() (p plan, err error) {
+	p = plan{config: c.config(), otherwise: func(p process.ID) string { return replaceBy(kvMembers, p) }}
+	if p.variant, err = c.registers(); err != nil {
+		return p, err
+	}
+	if p.records, err = wire.New(c.codec(), anys(caspaxos.Records())...); err != nil {
+		return p, err
+	}
+	p.identity = storage.Identity{
+		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
+		Records: fmt.Sprint(caspaxos.Format, "-", p.records.Fingerprint()), Founds: !c.Join,
+	}
+	p.packets, err = wire.New(c.codec(), append(anys(caspaxos.Messages()), report.Durable{}, offer{})...)
+	return p, err
+}
+
 func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
-	r := &Registers{config: config, options: config.options(), built: make(chan struct{})}
+	r := &Registers{config: config, options: config.options()}
 	r.latest.Store(new(config.initial()))
 	r.running = newRunning(config.Process, log, r.closeParts)
 	r.size = int64(max(r.options.Limits.Pending/2, 1)) // The rest is for garbage collection and scans.
@@ -160,69 +152,27 @@ func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
 	return r
 }
 
-// start builds the process on its open storage, and runs it.
-func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
-	messages := append(anys(caspaxos.Messages()), report.Durable{}, offer{})
-	packets, err := wire.New(r.config.codec(), messages...)
-	if err != nil {
-		return err
-	}
-	r.inbox = newInbox(func() bool { return r.loop.store == nil || !r.loop.store.behind() })
-	r.loop = &changes{
-		loop: &loop{inbox: r.inbox}, room: r.room, book: r.config.config().corrected(),
-		quiet: map[process.ID]int{},
-	}
-	r.loop.hosted = r.loop
-	r.loop.marks = newMarks(r.running, variant)
-	if variant.Recovers {
-		r.loop.store = newStore(r.storage, records, r.inbox.post, r.now)
-		r.loop.store.pace, r.loop.store.records = newPace(r.log, r.now), r.storage.Stats().Records
-		r.loop.store.atOnce = r.config.Storage.Unforced
-	}
-	config := link.Config{
-		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
-		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.Peers, Arriving: r.loop.arriving,
-		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
-		Features: []string{featureStreams, featureProbes, featureHeartbeats},
-	}
-	r.greet(&config, variant)
-	defer close(r.built)
-	if err := r.openFounding(&config, r.foundingHost()); err != nil {
-		return err
-	}
-	if err := r.startLinks(config); err != nil {
-		return err
-	}
-	r.config.config().correct(r.links)
-	r.loop.network = newNetwork(r.config.Process, r.config.ids(), r.links)
-	if err := r.build(variant); err != nil {
-		r.unbuilt = err
-		return err
-	}
-	if err := r.storage.Stamp(); err != nil {
-		return err
-	}
-	r.log.WithFields(logrus.Fields{
-		"cluster": r.config.Cluster, "registers": variant.Name, "dir": r.config.Dir,
-		"incarnation": uint64(r.storage.Incarnation()), "address": r.links.Addr().String(),
-		"copies": r.loop.parts.Copies(), "epoch": r.loop.parts.Configuration().Epoch,
-	}).Info("process started")
-	r.logFounding(r.config.founding())
-	if err := r.founding.start(); err != nil {
-		return err
-	}
-	r.warnIfUnsound(variant.Check(len(r.config.Peers)))
-	if r.config.Storage.Unforced {
-		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
-	}
-	r.inbox.post(r.loop.parts.Start)
-	r.run(r.loop.loop)
+func (r *Registers) host(l *loop, p plan) error {
+	r.loop = &changes{loop: l, room: r.room, book: p.config.corrected(), quiet: map[process.ID]int{}}
+	l.hosted = r.loop
 	return nil
 }
 
-// build makes the parts from what the storage returns.
-func (r *Registers) build(variant seasons.Variant) error {
+func (r *Registers) announce(log logrus.FieldLogger, p plan) {
+	log.WithFields(logrus.Fields{
+		"registers": p.variant.Name, "copies": r.loop.parts.Copies(),
+		"epoch": r.loop.parts.Configuration().Epoch,
+	}).Info("process started")
+	r.warnIfUnsound(p.variant.Check(len(r.config.Peers)))
+	if r.config.Storage.Unforced {
+		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
+	}
+}
+
+func (r *Registers) startParts() { r.loop.parts.Start() }
+
+func (r *Registers) build(p plan) error {
+	variant := p.variant
 	host := seasons.Host{
 		Net: registersNet{r.loop.network, r.loop}, Incarnation: r.storage.Incarnation(),
 		Clock: newStopwatch(r.loop.rang, nil), Rand: newRand(), Ordered: inOrder,
@@ -285,7 +235,6 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 	}).Info("configuration")
 }
 
-// connected is called by the links when a peer is connected, also again.
 func (r *Registers) connected(p process.ID) {
 	r.connects.Fire()
 	r.inbox.post(func() {
@@ -293,7 +242,7 @@ func (r *Registers) connected(p process.ID) {
 			r.loop.broken = time.Now()
 		}
 		r.founding.connected(p)
-		if r.metAllPeers() && !r.founding.waits.Load() {
+		if r.metAllPeers() && !r.loop.gate.closed {
 			r.loop.parts.RecordFounding()
 		}
 		r.loop.marks.connected(p)

@@ -7,14 +7,14 @@ import (
 	"slices"
 
 	"paxon/caspaxos"
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/process"
-	"paxon/seasons"
 )
 
 // Two processes exchange a greeting before they talk, and each may refuse the other. Registers share the
-// rules for that with a Node: recognize, heed and admitLater. This file has the differences. They follow from
-// what a configuration of CASPaxos lacks:
+// rules for that with a Node: directoryRules, heed and admitLater. This file has the differences. They follow
+// from what a configuration of CASPaxos lacks:
 //
 //   - It names no directories. So greetings pass on those of the voters: see passedOn.
 //   - It retires no number. So no greeting refuses a removed process, which may be added again.
@@ -24,50 +24,38 @@ import (
 // kvMembers is the command that changes the members of Registers.
 const kvMembers = "paxon kv members"
 
-// greet sets the hooks that the links call during a greeting:
-//
-//	Introduce  makes what this process tells a peer
-//	Judge      accepts or refuses what a peer has told
-//	Admit      accepts or refuses a stranger, which is a process that is no peer yet
-//	Disowned   hears that a peer has refused the directory of this process
-func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
-	const noFounders = ""
-	r.recognize(c, variant, noFounders, func(p process.ID) string { return replaceBy(kvMembers, p) })
-	sharedIntroduce := c.Introduce
-	sharedJudge := c.Judge
-
-	c.Introduce = func(to process.ID) link.Introduction { return r.introduce(to, sharedIntroduce(to)) }
-	c.Judge = func(p process.ID, i link.Introduction) error {
-		if err := sharedJudge(p, i); err != nil {
-			return err
-		}
-		<-r.built
-		if r.unbuilt != nil { // A refused start must not remember the peers of its wrong settings.
-			return r.unbuilt
-		}
-		if err := r.judgeQuorums(p, i); err != nil {
-			return err
-		}
-		return r.learnDirectories(i)
-	}
+func (r *Registers) greet(c *link.Config, rules *greeting.Rules, _ plan) foundingHost {
+	c.Variant = r.config.variant()
+	c.Features = append(c.Features, featureStreams, featureHeartbeats)
 	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, kvMembers, p, i) }
 	c.Disowned = r.disowned
+	rules.Members = greeting.Rule{
+		Tell: r.introduce,
+		Judge: func(process.ID, link.Introduction) error {
+			<-r.built
+			return r.unbuilt // A refused start must not remember the peers of its wrong settings.
+		},
+		Learn: func(_ process.ID, i link.Introduction) error { return r.learnDirectories(i) },
+	}
+	rules.Quorums = greeting.Rule{
+		Tell:  func(_ process.ID, i *link.Introduction) { i.Quorums = r.tellQuorums(*r.newest()) },
+		Judge: r.judgeQuorums,
+	}
+	return r.foundingHost()
 }
 
 // introduce adds to an introduction what the newest configuration says of this process and the receiver.
-func (r *Registers) introduce(to process.ID, i link.Introduction) link.Introduction {
+func (r *Registers) introduce(to process.ID, i *link.Introduction) {
 	latest := r.newest()
 	i.Epoch = latest.Epoch
 	i.Address = r.ownAddress(latest)
-	i.Quorums = r.tellQuorums(*latest)
 	if latest.Epoch == foundingEpoch {
-		return i // No newcomer exists, and the founders meet each other themselves.
+		return // No newcomer exists, and the founders meet each other themselves.
 	}
 	named := ascending(slices.Concat(latest.Members(), latest.Target))
 	voters := latest.Acceptors()
 	i.Directories = r.passedOn(to, named, voters)
 	i.Invites = slices.Contains(named, to) && !slices.Contains(voters, to)
-	return i
 }
 
 // foundingEpoch is the epoch of a process that knows of no change of members.
@@ -139,7 +127,7 @@ func (r *Registers) disowned(refusal *link.RefusedError) {
 			return
 		}
 		hasData := r.loop.parts.Copies() > 0
-		r.heed(r.config.founding(), refusal, hasData)
+		r.heed(r.config.config(), refusal, hasData)
 	})
 }
 

@@ -37,6 +37,8 @@ type RegistersConfig struct {
 	// process and at least one member. A founder may set it once it has met all founders. It then keeps its
 	// vote on its directory, and gets none on an empty one.
 	Join bool
+	// AutoInit is that of Config.
+	AutoInit bool
 	// Prepare and Accept are the quorums that the cluster begins with, by default majorities.
 	Prepare, Accept caspaxos.Quorums
 	// Log is the least severe logrus level that is logged, by default info.
@@ -88,13 +90,8 @@ func (c RegistersConfig) config() Config {
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Codec: c.Codec, Log: c.Log,
 		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
 		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses, Join: c.Join,
-		TrustedNetwork: c.TrustedNetwork,
+		TrustedNetwork: c.TrustedNetwork, Storage: c.Storage, Stream: c.Stream, AutoInit: c.AutoInit,
 	}
-}
-
-// founding returns the fields that the guard against a second cluster reads.
-func (c RegistersConfig) founding() Config {
-	return Config{Cluster: c.Cluster, Dir: c.Dir, Storage: c.Storage, Peers: c.Peers, Join: c.Join}
 }
 
 func (c RegistersConfig) checkTimeouts() error {

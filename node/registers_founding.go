@@ -17,6 +17,8 @@ import (
 //   - The binding is durable before the charter. Until then, an operator can correct the settings.
 //   - A directory of an earlier build has no charter. It is bound before its first vote, or at its next start
 //     if it has voted.
+//   - A newcomer is bound to storage.Outside until it learns a configuration of its cluster. If it restarts
+//     without Join meanwhile, it is a new founder, and waits for a charter.
 //   - The binding ends once a change of members is complete. The settings then give only addresses.
 //
 // The binding is in agreed.json, where CheckDirectory can read it beside a running process. The record of
@@ -71,7 +73,7 @@ func (c RegistersConfig) checkFounding() error {
 		return nil
 	}
 	recorded, err := storage.ReadFounding(c.Dir, c.Storage)
-	if err != nil {
+	if err != nil || recorded == storage.Outside {
 		return err
 	}
 	return compareFounding(c.Dir, recorded, foundingText(c.initial()))
@@ -79,9 +81,7 @@ func (c RegistersConfig) checkFounding() error {
 
 // foundingHost returns what the founding needs. The founders must agree on the quorums too.
 func (r *Registers) foundingHost() foundingHost {
-	h := foundingHost{
-		loop: r.loop.loop, founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected,
-	}
+	h := foundingHost{founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected}
 	if !r.config.Join {
 		h.terms = foundingText(r.config.initial())
 	}
@@ -102,10 +102,11 @@ func endsFounding(c caspaxos.Configuration) bool {
 // belongs to the event loop, but greetings read the field voted.
 type binding struct {
 	process.Store
-	host  *running
-	due   string // The founding that the next vote binds the directory to. It is empty if there is none.
-	bound bool
-	voted atomic.Bool
+	host    *running
+	due     string // The founding that the next vote binds the directory to. It is empty if there is none.
+	bound   bool
+	outside bool // It is bound to storage.Outside.
+	voted   atomic.Bool
 }
 
 // open compares the binding with the settings and the stored state of a start, and brings it up to date.
@@ -117,7 +118,8 @@ func (b *binding) open(c RegistersConfig, parts *caspaxos.Process) error {
 	b.bound = recorded != ""
 	b.voted.Store(parts.HasVoted())
 	current := parts.Configuration()
-	if endsFounding(current) {
+	b.outside = recorded == storage.Outside
+	if endsFounding(current) || b.outside && current.Epoch > foundingEpoch {
 		return b.release()
 	}
 	inForce := ""
@@ -130,6 +132,10 @@ func (b *binding) open(c RegistersConfig, parts *caspaxos.Process) error {
 	}
 	if recorded != "" {
 		return compareFounding(c.Dir, recorded, wanted)
+	}
+	if c.Join && current.Epoch == foundingEpoch && parts.Outside() && !parts.HasVoted() {
+		b.bound, b.outside = true, true
+		return b.host.storage.SetFounding(storage.Outside)
 	}
 	if wanted != inForce {
 		return nil // A stored configuration overrides the settings, so they do no harm.
@@ -152,7 +158,15 @@ func (b *binding) Put(space process.Space, key uint64, record process.Record, do
 			return
 		}
 	}
-	if standing, ok := record.(caspaxos.Standing); ok && endsFounding(standing.Configuration) {
+	standing, isStanding := record.(caspaxos.Standing)
+	if isStanding && b.outside && standing.Configuration.Epoch > foundingEpoch {
+		// Before the record: a directory that has learnt of its cluster must never pass for a new one.
+		if err := b.release(); err != nil {
+			b.host.fail(err)
+			return
+		}
+	}
+	if isStanding && endsFounding(standing.Configuration) {
 		done = b.releaseBefore(done)
 	}
 	b.Store.Put(space, key, record, done)
@@ -177,7 +191,7 @@ func (b *binding) release() error {
 	if !b.bound {
 		return nil
 	}
-	b.bound = false
+	b.bound, b.outside = false, false
 	return b.host.storage.SetFounding("")
 }
 

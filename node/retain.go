@@ -59,14 +59,18 @@ func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger)
 	}
 }
 
-// startRetention connects the retention to the parts, before the event loop runs.
-func (n *Node) startRetention(variant seasons.Variant) {
+// openRetention connects the retention to the parts, before the event loop runs.
+func (n *Node) openRetention(variant seasons.Variant) {
 	r, t := &n.loop.retention, n.loop.parts.TOB()
 	r.history, r.slowest = t, t.Slowest
 	if variant.Recovers && variant.Storage == seasons.None && r.absent > 0 {
 		r.slowest = n.hindmost // Winter reports nothing as durable, so all processes would seem absent.
 	}
-	if r.keep > 0 || r.absent > 0 {
+}
+
+// startRetention measures the history that earlier starts have left, if there is a limit for it.
+func (n *Node) startRetention() {
+	if r := &n.loop.retention; r.keep > 0 || r.absent > 0 {
 		_, next := n.Bounds()
 		go n.measure(next, r.step)
 	}

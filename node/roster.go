@@ -23,8 +23,6 @@ type roster struct {
 	changed wait.Event
 	// told is the highest configuration number that a greeting has told of.
 	told atomic.Uint64
-	// built is closed once the stored configurations are read, or the start has failed.
-	built chan struct{}
 }
 
 // joined stands for the founders in the directory of a process with Join.
@@ -47,7 +45,7 @@ func (n *Node) newRoster() {
 	}
 	r := &n.roster
 	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
-	r.book, r.built = n.config.corrected(), make(chan struct{})
+	r.book = n.config.corrected()
 	r.latest.Store(new(r.configurations.Latest()))
 	r.configurations.Subscribe(n.configured)
 }

@@ -111,7 +111,7 @@ func (n *Node) status() Status {
 	for _, a := range n.attachments {
 		a.status(&s)
 	}
-	s.outvoted = cmp.Or(n.awaitsAccusers(), n.Founding(), s.outvoted)
+	s.outvoted = cmp.Or(n.mayVote(), s.outvoted)
 	for _, id := range n.peers() {
 		heard, compared := n.loop.heard[id], n.loop.order.comparison.With(id)
 		differs, other := n.loop.order.differs(id)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/tob"
@@ -36,50 +37,37 @@ func (e *removedError) Is(target error) bool {
 
 // newest returns the newest configuration to a greeting, once the stored ones are read.
 func (a *admission) newest() *tob.Configuration {
-	<-a.node.roster.built
+	<-a.node.built
 	return a.node.roster.latest.Load()
 }
 
-func (a *admission) links(c *link.Config) {
-	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
+func (a *admission) links(c *link.Config, rules *greeting.Rules) {
+	n, firstSeen := a.node, rules.Directory.Recognize
 	c.Features = append(c.Features, featureMembers, featureLabels, featureFullTable)
 	c.Admit = a.admitStranger
 	a.heedRefusals(c)
-	a.checkAfterMeeting(c)
-	c.Introduce = func(to process.ID) link.Introduction {
-		i, latest := introduce(to), a.newest()
-		i.Epoch, i.Address, i.Claim = latest.Epoch, n.address(*latest, n.id), n.config.Joining.claim
-		return i
-	}
-	c.Recognize = func(p process.ID, directory string) error {
-		latest := a.newest()
-		if slices.Contains(latest.Retired, p) {
-			return &removedError{p, recognize(p, directory) != nil}
-		}
-		// A newcomer has seen none of the others before, so only the configuration can tell it.
-		if err := n.checkHome(latest, p, directory); err != nil {
-			return err
-		}
-		return recognize(p, directory)
-	}
-	c.Judge = func(p process.ID, i link.Introduction) error {
-		err := cmp.Or(judge(p, i), a.checkFounder(p, i), a.checkClaim(p, i))
-		for told := n.roster.told.Load(); err == nil && i.Epoch > told; told = n.roster.told.Load() {
-			n.roster.told.CompareAndSwap(told, i.Epoch)
-		}
-		return err
-	}
-}
-
-// checkAfterMeeting covers a configuration that is delivered during a greeting. Either shunImpostors sees the
-// stored directory of the peer, or this check sees the configuration.
-func (a *admission) checkAfterMeeting(c *link.Config) {
-	met := c.Met
-	c.Met = func(p process.ID, directory string, s link.Start) error {
-		if err := met(p, directory, s); err != nil {
-			return err
-		}
-		return a.node.checkHome(a.newest(), p, directory)
+	rules.Members = greeting.Rule{
+		Recognize: func(p process.ID, directory string) error {
+			latest := a.newest()
+			if slices.Contains(latest.Retired, p) {
+				return &removedError{p, firstSeen(p, directory) != nil}
+			}
+			// A newcomer has seen none of the others before, so only the configuration can tell it.
+			return n.checkHome(latest, p, directory)
+		},
+		Tell: func(_ process.ID, i *link.Introduction) {
+			latest := a.newest()
+			i.Epoch, i.Address, i.Claim = latest.Epoch, n.address(*latest, n.id), n.config.Joining.claim
+		},
+		Judge: func(p process.ID, i link.Introduction) error {
+			return cmp.Or(a.checkFounder(p, i), a.checkClaim(p, i))
+		},
+		Learn: func(_ process.ID, i link.Introduction) error {
+			for told := n.roster.told.Load(); i.Epoch > told; told = n.roster.told.Load() {
+				n.roster.told.CompareAndSwap(told, i.Epoch)
+			}
+			return nil
+		},
 	}
 }
 

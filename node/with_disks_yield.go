@@ -17,18 +17,7 @@ func (n *Node) yieldUntilTruncated(variant *seasons.Variant) {
 	n.log.WithField("atMost", n.options.Omega.MaxTimeout.String()).Warn(
 		"the disk is nearly full: this process does not lead until it has heard all others")
 	end := n.now().Add(n.options.Omega.MaxTimeout)
-	yieldWhile(variant, func() bool { return !n.loop.retention.reviewed && n.now().Before(end) })
-}
-
-// yieldUntilCleared keeps a process with accusers from leading. It would need no message to decide by disks.
-func (n *Node) yieldUntilCleared(variant *seasons.Variant) {
-	if n.awaitsAccusers() != nil {
-		yieldWhile(variant, func() bool { return n.loop.network.muted })
-	}
-}
-
-// yieldWhile keeps a process from leading as long as it waits.
-func yieldWhile(variant *seasons.Variant, waits func() bool) {
+	waits := func() bool { return !n.loop.retention.reviewed && n.now().Before(end) }
 	build := variant.Omega
 	variant.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/durable"
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/seasons"
@@ -60,16 +61,12 @@ func (f *followers) open(*wire.Codec) (err error) {
 	return f.forget(func(p process.ID) bool { return p != n.id }) // It does not keep those up to date.
 }
 
-func (f *followers) links(c *link.Config) {
+func (f *followers) links(c *link.Config, rules *greeting.Rules) {
 	if f.node.config.Storage.Imaged {
 		c.Features = append(c.Features, featureFollower)
 		return
 	}
-	judge := c.Judge
-	c.Judge = func(p process.ID, i link.Introduction) error {
-		if err := judge(p, i); err != nil {
-			return err
-		}
+	rules.Followers.Learn = func(p process.ID, i link.Introduction) error {
 		return f.note(p, i.Knows(featureFollower))
 	}
 }

@@ -14,9 +14,10 @@ import (
 // lives is the attachment of a variant in which a restart costs a process its vote.
 type lives struct {
 	inert
-	node  *Node
-	count func() report.Votes
-	ended bool // The log has told that.
+	node    *Node
+	variant seasons.Variant
+	count   func() report.Votes
+	ended   bool // The log has told that.
 }
 
 const (
@@ -24,15 +25,9 @@ const (
 	votesLost     = "%v have lost their votes by restarts, so nothing is decided any more: " + restoreAdvice
 )
 
-func (l *lives) host(_ *seasons.Host, v *seasons.Variant) error {
-	broadcast, crashes := v.Broadcast, v.Crashes
+func (l *lives) built(h seasons.Host, t *tob.TOB) {
 	told := func(p process.ID) register.Instance { return l.node.loop.heard[p].next }
-	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		t := broadcast(h, parts)
-		l.count = func() report.Votes { return report.CountVotes(h, t, crashes, told) }
-		return t
-	}
-	return nil
+	l.count = func() report.Votes { return report.CountVotes(h, t, l.variant.Crashes, told) }
 }
 
 func (l *lives) status(s *Status) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"paxon/internal/deep"
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/quorum"
@@ -27,7 +28,7 @@ func newRoles(n *Node, of *seasons.Roles) *roles {
 
 // links makes peers compare the interval between checkpoints. An acceptor sizes its admission window by that
 // of other processes: see tob.Limits.RemoteAhead.
-func (r *roles) links(c *link.Config) {
+func (r *roles) links(c *link.Config, _ *greeting.Rules) {
 	c.Variant += fmt.Sprintf(" checkpoint-batches=%d", r.node.options.Limits.CheckpointBatches)
 }
 

@@ -7,6 +7,7 @@ import (
 	"paxon/internal/curable"
 	"paxon/internal/durable"
 	"paxon/node/disks"
+	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/node/memory"
 	"paxon/node/storage"
@@ -53,7 +54,9 @@ func (m *segments) open(*wire.Codec) (err error) {
 	return err
 }
 
-func (m *segments) links(c *link.Config) { compareSet(c, m.set.Name()) }
+func (m *segments) links(_ *link.Config, rules *greeting.Rules) {
+	rules.Set = setRule(m.node.id, m.set.Name())
+}
 
 func (m *segments) status(s *Status) {
 	for i, segment := range m.set.Status() {

@@ -165,6 +165,7 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 	}
 	g.id, g.Incarnation, g.directory = h.From, h.Incarnation, h.Directory
 	if err := certifies(conn, h.From); err != nil {
+		l.called(h, err)
 		return g, l.turnDown(conn, err.Error())
 	}
 	if reason := l.hasty(h.From); reason != "" {
@@ -173,7 +174,10 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 	a := answer{
 		Incarnation: l.config.Incarnation, Refusal: l.judge(h, stream), Directory: l.config.Directory,
 	}
-	if a.Refusal == "" {
+	if a.Refusal != "" {
+		l.called(h, &refusal{a.Refusal})
+	} else {
+		l.called(h, nil)
 		if err := l.recognize(h.From, h.Directory); err != nil {
 			a.Refusal, a.Unknown = told(l.attest(err)), errors.Is(err, ErrUnknown)
 		}
@@ -211,8 +215,12 @@ func (l *Links) awaitHello(conn net.Conn) (h hello, stream bool, err error) {
 	if _, refused := errors.AsType[*refusal](err); err == nil || refused {
 		return h, stream, err
 	}
-	if errors.Is(err, errTLS) && !secure {
-		return h, false, l.turnDown(conn, mixed("the process that has dialled", l.config.Self))
+	if begun, is := errors.AsType[*tlsError](err); is && !secure {
+		err = l.turnDown(conn, mixed("the process that has dialled", l.config.Self))
+		if l.config.Called != nil {
+			l.calledByTLS(protocolsOf(&recorder{Conn: &replay{Conn: conn, first: begun.record}}), err)
+		}
+		return h, false, err
 	}
 	// A dialer with another version of greetings finds this process's version in the answer's header.
 	_ = l.turnDown(conn, "the handshake was not understood")

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 
 	"paxon/process"
 )
@@ -49,19 +50,23 @@ func (e *HandshakeError) Error() string { return "link: " + e.Reason }
 // Unwrap returns the error of TLS.
 func (e *HandshakeError) Unwrap() error { return e.Err }
 
-// errTLS is below a GreetingError if the handshake of TLS came in place of a greeting.
-var errTLS = errors.New("link: the other side uses TLS")
+// tlsError is below a GreetingError if the handshake of TLS came in place of a greeting.
+type tlsError struct {
+	record []byte // The first one.
+}
 
-// skipTLS returns errTLS if the bytes read so far begin a handshake of TLS. It then reads the rest of that
-// record. Closing a connection with unread bytes would reset it, and the answer could be lost.
+func (*tlsError) Error() string { return "link: the other side uses TLS" }
+
+// skipTLS returns a *tlsError if the bytes read so far begin a handshake of TLS. It then reads the rest of
+// that record. Closing a connection with unread bytes would reset it, and the answer could be lost.
 func skipTLS(r io.Reader, read []byte) error {
 	const handshake, major, header = 0x16, 3, 5
 	if read[0] != handshake || read[1] != major {
 		return nil
 	}
 	size := header + int(binary.BigEndian.Uint16(read[header-2:]))
-	_, _ = io.CopyN(io.Discard, r, int64(size-len(read))) // The answer is worth trying anyway.
-	return errTLS
+	rest, _ := io.ReadAll(io.LimitReader(r, int64(size-len(read)))) // The answer is worth trying anyway.
+	return &tlsError{slices.Concat(read, rest)}
 }
 
 // mixed is the reason why a process with TLS and one without refuse each other.
@@ -94,14 +99,20 @@ func (l *Links) acceptTLS(conn net.Conn) error {
 	}
 	err := secure.Handshake()
 	if rejected, ok := errors.AsType[*HandshakeError](err); ok {
-		return &refusal{rejected.Reason}
+		err = &refusal{rejected.Reason}
+		if n, can := conn.(negotiator); can {
+			l.calledByTLS(n.Offered(), err)
+		}
+		return err
 	}
 	if plain, ok := errors.AsType[*PlainError](err); ok && plain.Conn != nil {
 		h, _, err := readHello(plain.Conn, l.greetings, false)
 		if err != nil {
 			return err
 		}
-		return l.turnDown(plain.Conn, mixed(l.config.Self, h.From))
+		err = l.turnDown(plain.Conn, mixed(l.config.Self, h.From))
+		l.called(h, err)
+		return err
 	}
 	return err
 }
@@ -112,6 +123,7 @@ func (p *outgoing) dialTLS(conn net.Conn) error {
 	if !ok {
 		return nil
 	}
+	p.links.announce(conn, p.id)
 	err := secure.Handshake()
 	if _, plain := errors.AsType[*PlainError](err); plain {
 		return &RefusedError{Peer: p.id, Address: p.at(), Reason: mixed(p.links.config.Self, p.id)}

@@ -107,7 +107,7 @@ func isLink(r *recorder) bool {
 	for i := range len(magic) {
 		_, err := io.ReadFull(r, b[:])
 		if err == nil && i == 0 && b[0] == handshake {
-			return offersProtocol(&replay{Conn: r, first: b[:]})
+			return slices.Contains(protocolsOf(&replay{Conn: r, first: b[:]}), Protocol)
 		}
 		if err != nil || b[0] != magic[i] {
 			return false
@@ -116,11 +116,11 @@ func isLink(r *recorder) bool {
 	return true
 }
 
-// offersProtocol reads the first message of TLS.
-func offersProtocol(conn net.Conn) (offers bool) {
+// protocolsOf reads the first message of TLS, and returns the protocols that it offers by ALPN.
+func protocolsOf(conn net.Conn) (offers []string) {
 	_ = tls.Server(conn, &tls.Config{ // The handshake fails after that message.
 		GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-			offers = slices.Contains(hello.SupportedProtos, Protocol)
+			offers = hello.SupportedProtos
 			return nil, errors.ErrUnsupported
 		},
 	}).Handshake()

@@ -36,6 +36,7 @@ type conn struct {
 	network *network
 	files   *watched[*credentials]
 	dialled bool
+	offered []string // See Offer and Offered.
 
 	below spool
 	tls   *tls.Conn // Nil until the handshake has succeeded.
@@ -58,7 +59,11 @@ func (c *conn) Handshake() error {
 	}
 	own := c.files.current()
 	t := side(&c.below, &tls.Config{
-		MinVersion: tls.VersionTLS13, NextProtos: []string{protocol},
+		MinVersion: tls.VersionTLS13, NextProtos: append([]string{protocol}, c.offered...),
+		GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+			c.offered = hello.SupportedProtos
+			return nil, nil
+		},
 		SessionTicketsDisabled: true, DynamicRecordSizingDisabled: true,
 		Certificates: []tls.Certificate{own.own}, ClientAuth: tls.RequireAnyClientCert,
 		InsecureSkipVerify: true, // A process is known by its number, not by its host: see Certifies.
@@ -79,6 +84,12 @@ func (c *conn) Handshake() error {
 	c.tls = t
 	return nil
 }
+
+// Offer adds a protocol to those that the Handshake of a dialer offers by ALPN.
+func (c *conn) Offer(protocol string) { c.offered = append(c.offered, protocol) }
+
+// Offered returns the protocols that the Handshake of an acceptor has got.
+func (c *conn) Offered() []string { return c.offered }
 
 // explain puts a failed handshake into words. An alert tells little, so the own certificate is described.
 func (c *conn) explain(err error, own *x509.Certificate) error {

@@ -4,6 +4,10 @@ package storage
 // the log can tell whether it still holds.
 const agreedFounding = "founding"
 
+// Outside is the record of SetFounding for a process that waits to be added. If such a directory is opened
+// for a founder, it waits for the other founders as a new one does.
+const Outside = "a process that waits to be added"
+
 // SetFounding durably records the founders and quorums under which a process of CASPaxos votes. An empty
 // text removes the record.
 func (s *Storage) SetFounding(founding string) error {
