@@ -16,3 +16,11 @@ type Client struct {
 type Level struct {
 	Level string `json:"level"`
 }
+
+// Founding is the answer of /v1/init.
+type Founding struct {
+	// AwaitsInit says that the process is a new founder, and has no permission to found its cluster.
+	AwaitsInit bool `json:"awaitsInit"`
+	// Problem says why the process is not ready. It is empty once it is.
+	Problem string `json:"problem,omitempty"`
+}

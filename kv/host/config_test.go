@@ -71,6 +71,7 @@ peers:
   3: c:1
 listen: a:1  # default
 join: false  # default
+autoInit: false  # default
 dir: ./data/1
 redis: 127.0.0.1:6379
 redisConnections: 10000  # default

@@ -118,15 +118,16 @@ func (p *Process) openEngine(c Config) (engine, error) {
 	return engine{registers.New(r), r, r, metrics.OfRegisters(r), p.members, r.AwaitFounding}, nil
 }
 
-// commands returns the commands that only some engines have.
+// commands returns the commands for operators. Only some engines can change their members.
 func (e engine) commands() []redis.Command {
+	all := []redis.Command{e.initCommand()}
 	if e.members == nil {
-		return nil
+		return all
 	}
-	return []redis.Command{{
+	return append(all, redis.Command{
 		Name: "paxon.members", Summary: "List or change the members of the cluster", Run: e.members,
 		Timeout: membersTime,
-	}}
+	})
 }
 
 // Done is closed when the process has stopped.

@@ -7,7 +7,8 @@
 //	Uses         node.Node, metrics.Monitor, node/secure; the types of package client, for JSON
 //	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries
 //	             GET /v1/backup; GET and POST /v1/members; POST /v1/join; only for a replica POST /v1/rewind
-//	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log
+//	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log;
+//	             GET and POST /v1/init
 //	Indications  answers, and deliveries
 //
 // Properties:

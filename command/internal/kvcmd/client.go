@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/url"
 	"os"
 	"strings"
 	"time"
@@ -96,6 +97,17 @@ func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 		"if the system does not trust it (or PAXON_CA)")
 	f.StringVar(&a.Files.Cert, "cert", "", "`FILE` of a client certificate (or PAXON_CERT)")
 	f.StringVar(&a.Files.Key, "key", "", "`FILE` of the private key of --cert (or PAXON_KEY)")
+}
+
+// At returns the access to the store at a URL of --to, and its HOST:PORT. The error is a *cli.UsageError.
+func (a Access) At(to string) (_ Access, address string, err error) {
+	u, err := url.Parse(to)
+	if err != nil || u.Scheme != "redis" && u.Scheme != "rediss" || u.Port() == "" || u.User != nil {
+		return a, "", cli.Usagef("--to: expected redis://HOST:PORT or rediss://HOST:PORT in each, " +
+			"and a password by --password-file")
+	}
+	a.TLS = u.Scheme == "rediss"
+	return a, u.Host, nil
 }
 
 // client makes one with the password and TLS. The error is a *cli.UsageError.

@@ -10,7 +10,8 @@ import (
 // Running is the commands that run a cluster and use it, with more that the program has.
 func Running(p cli.Program, more ...*cobra.Command) shell.Group {
 	return shell.Grouped("Run a cluster on several machines:", append(more,
-		newNodeCommand(p), newSendCommand(), newTailCommand(), newDisksCommand(), newMemoryCommand(p))...)
+		newNodeCommand(p), newInitCommand(), newSendCommand(), newTailCommand(), newDisksCommand(),
+		newMemoryCommand(p))...)
 }
 
 // Operating is the commands of an operator.

@@ -25,6 +25,10 @@ process 1 of three:
     3: 10.0.0.3:7101
   tls: {secret: cluster.pem}   # the same file at all processes: see "paxon secret"
 
+A new cluster beyond loopback waits until you run this at one process:
+
+  paxon init --to redis://127.0.0.1:6379
+
 These keys are optional:
 
   listen: 0.0.0.0:7101      # where the other processes connect, if not at the address in peers
@@ -36,6 +40,7 @@ These keys are optional:
   redisTLS: {cert: p1.crt, key: p1.key}   # TLS for clients; with ca, they need certificates
   tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # your own CA in place of the secret
   trustedNetwork: [links, clients]   # ports that a firewall guards in place of a credential
+  autoInit: true            # no "paxon init"; only for a store whose data may be lost
   metrics: 127.0.0.1:9101   # serves /metrics, /healthz and /readyz over HTTP
   preset: lan               # or wan, with longer time-outs
   log: info                 # least severe level that is logged

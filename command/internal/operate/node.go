@@ -32,6 +32,8 @@ instance process 1 of three:
 A port beyond loopback needs a credential: tls for the links, and a token or a
 client CA for the API. Otherwise the key trustedNetwork must name it.
 
+A new cluster beyond loopback waits until you run "paxon init" at one process.
+
 These keys are optional:
 
   variant: fall+spring     # the same at all processes: see "paxon variants"
@@ -41,6 +43,7 @@ These keys are optional:
   codec: msgpack           # or hashicorp
   retainBytes: 10GB        # size of the history that is kept, by default all
   absentBytes: 50GB        # how much more is kept for a process that is down, by default no limit
+  autoInit: true           # no "paxon init"; only for a cluster whose data may be lost
   join: true               # for a process that "paxon members add" adds later
   tls: {cert: p1.pem, key: p1.key, ca: ca.pem}   # your own CA in place of the secret
   keys: {private: p1.sign.key, public: public.keys}   # Byzantine variants only

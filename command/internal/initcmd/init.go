@@ -1,0 +1,168 @@
+// Package initcmd is the work of "paxon init", which founds a new cluster.
+package initcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"paxon/command/internal/cli"
+	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/kvcmd"
+	"paxon/internal/envelope"
+	"paxon/internal/text"
+	"paxon/internal/wait"
+)
+
+const (
+	// pause is the time between two questions.
+	pause = 100 * time.Millisecond
+	// answerTime is how long one question may take.
+	answerTime = 15 * time.Second
+	// startTime is how long the command waits for the port of a process that has just been started.
+	startTime = 5 * time.Second
+)
+
+// Init has the flags of paxon init.
+type Init struct {
+	clientcmd.Connection
+	Password, PasswordFile string
+	Timeout                time.Duration // 0 is no limit.
+}
+
+// founder asks one process how far it is from being ready. With permit, it first gives the permission.
+type founder func(ctx context.Context, permit bool) (envelope.Founding, error)
+
+// Run gives one founder the permission to found its cluster, and waits until that process is ready. It notes
+// each new reason for waiting.
+func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, args ...any)) error {
+	if o.Timeout < 0 {
+		return cli.Usagef("--timeout %v: expected a time to wait, or 0 for no limit", o.Timeout)
+	}
+	ask, err := o.founder()
+	if err != nil {
+		return err
+	}
+	if o.Timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, fmt.Errorf("--timeout %v is over", o.Timeout))
+		defer cancel()
+	}
+	state, err := permit(ctx, ask)
+	if err != nil {
+		return err
+	}
+	if state.Problem == "" {
+		_, err := fmt.Fprintln(out, "the cluster is founded already, and ready")
+		return err
+	}
+	if err := await(ctx, ask, state, note); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(out, "the cluster is founded, and ready")
+	return err
+}
+
+// permit gives the permission. It repeats only a request that has reached no process.
+func permit(ctx context.Context, ask founder) (envelope.Founding, error) {
+	end := time.Now().Add(startTime)
+	for {
+		state, err := ask.inTime(ctx, true)
+		failed, is := errors.AsType[*net.OpError](err)
+		if !is || failed.Op != "dial" {
+			return state, err
+		}
+		if time.Now().After(end) || wait.For(ctx, pause) != nil {
+			return state, fmt.Errorf("%w: start the founder first, and check --to; for a store it is "+
+				"redis://HOST:PORT", err)
+		}
+	}
+}
+
+// await follows a process that has got the permission. It never gives that again, because the person has
+// judged only this start of the process.
+func await(ctx context.Context, ask founder, state envelope.Founding, note func(string, ...any)) error {
+	noted := ""
+	for state.Problem != "" {
+		problem := text.Printable(strings.TrimPrefix(state.Problem, "node: "))
+		if state.AwaitsInit {
+			return fmt.Errorf("the process has restarted or was called, and so has lost the permission: %s",
+				problem)
+		}
+		if problem != noted {
+			noted = problem
+			note("%s", problem)
+		}
+		err := wait.For(ctx, pause)
+		if err == nil {
+			state, err = ask.inTime(ctx, false)
+		}
+		if ctx.Err() != nil {
+			const keeps = "the process keeps the permission until it stops"
+			err := fmt.Errorf("not ready: %w: %s", context.Cause(ctx), problem)
+			return &cli.ResumableError{Err: err, How: keeps}
+		}
+		if err != nil {
+			return fmt.Errorf("%w: see the log of the process: it stops if a member of an existing cluster "+
+				"refuses its directory", err)
+		}
+	}
+	return nil
+}
+
+func (ask founder) inTime(ctx context.Context, permit bool) (envelope.Founding, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, answerTime, fmt.Errorf("%v are over", answerTime))
+	defer cancel()
+	state, err := ask(ctx, permit)
+	if err != nil && ctx.Err() != nil {
+		err = fmt.Errorf("the process of --to has not answered: %w: see its log", context.Cause(ctx))
+	}
+	return state, err
+}
+
+// founder returns the process of --to. The error is a *cli.UsageError.
+func (o Init) founder() (founder, error) {
+	addresses, files, err := o.Given()
+	if err != nil {
+		return nil, err
+	}
+	if len(addresses) > 1 {
+		return nil, cli.Usagef("%d addresses in --to or PAXON_TO: expected --to with that of one founder",
+			len(addresses))
+	}
+	if !strings.HasPrefix(addresses[0], "redis") || !strings.Contains(addresses[0], "://") {
+		return o.overHTTP()
+	}
+	if err := o.RefuseTokens(); err != nil {
+		return nil, err
+	}
+	access := kvcmd.Access{Password: o.Password, PasswordFile: o.PasswordFile, Files: files}
+	access, address, err := access.At(addresses[0])
+	return func(ctx context.Context, permit bool) (envelope.Founding, error) {
+		return access.Founding(ctx, address, permit)
+	}, err
+}
+
+func (o Init) overHTTP() (founder, error) {
+	if o.Password != "" || o.PasswordFile != "" {
+		return nil, cli.Usagef("a password with an HTTP address: expected --token-file, or --to " +
+			"redis://HOST:PORT")
+	}
+	clients, err := o.Clients()
+	if err != nil {
+		return nil, err
+	}
+	return func(ctx context.Context, permit bool) (state envelope.Founding, err error) {
+		method := http.MethodGet
+		if permit {
+			method = http.MethodPost
+		}
+		err = clients[0].Call(ctx, method, "/v1/init", nil, &state)
+		return state, clientcmd.Advise(err)
+	}, nil
+}

@@ -1,0 +1,32 @@
+package kvcmd
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/gomodule/redigo/redis"
+
+	"paxon/internal/envelope"
+)
+
+// Founding asks the process at an address how far it is from being ready. With permit, it first lets that
+// process found its cluster.
+func (a Access) Founding(ctx context.Context, address string, permit bool) (f envelope.Founding, err error) {
+	client, err := a.client(address)
+	if err != nil {
+		return f, err
+	}
+	defer client.close()
+	var args []any
+	if !permit {
+		args = []any{"STATUS"}
+	}
+	texts, err := redis.Strings(client.do(ctx, "PAXON.INIT", args...))
+	if err != nil {
+		return f, advise(err)
+	}
+	if len(texts) != 2 {
+		return f, fmt.Errorf("%s answered PAXON.INIT with %d texts: expected 2", address, len(texts))
+	}
+	return envelope.Founding{AwaitsInit: texts[0] == "true", Problem: texts[1]}, nil
+}
