@@ -115,6 +115,7 @@
 //
 // Founding walks have a careless operator, for all four subjects. From the first start on, that operator
 // empties directories, starts processes before their mounts, and rolls back the disks of founders that wait.
+// Once in a walk, all founders start on empty directories, and nobody lets them found a cluster.
 // These walks judge OW2 at their end, OW5, and:
 //
 //	OW30 Keeps     a process that acknowledges a write has all writes that were acknowledged before

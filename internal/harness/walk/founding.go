@@ -27,6 +27,7 @@ type Rule string
 const (
 	Charter   Rule = "the charter"
 	Listening Rule = "the listening of a new founder"
+	Word      Rule = "the wait for a person's permission"
 	Fstab     Rule = "the check of the mount point"
 )
 
@@ -38,8 +39,10 @@ const (
 
 // careless is the operator of a founding walk, who breaks the manual's rules on directories at any moment.
 //
-// No rule can save a cluster whose founders are all empty while no member calls. So the operator never does
-// that to the anchor. It is a founder that keeps its directory, or a later member that stays within reach.
+// That operator also runs "paxon init" at each start of p1, as a wrong script would. No rule can then save a
+// cluster whose founders are all empty while no member calls. So the anchor is spared such starts. It is a
+// founder that keeps its directory, or a later member that stays within reach. Only in emptyAll does the
+// anchor go too, and there the operator gives no permission.
 type careless struct {
 	t        *testing.T
 	rand     *rand.Rand
@@ -50,6 +53,7 @@ type careless struct {
 	founders int
 	anchor   process.ID
 	servers  []*server
+	silent   bool // No start gets the permission to found.
 
 	acknowledged []string
 	story        []string
@@ -71,8 +75,13 @@ func DrawFounding(t *testing.T, seed uint64, off Rule) (acknowledged int, f *Fai
 		} else {
 			c.beginEmpty()
 		}
-		for range slipSteps {
+		emptiesAt := c.rand.IntN(slipSteps)
+		for i := range slipSteps {
 			c.step()
+			if i >= emptiesAt && len(c.acknowledged) > 0 && (off == "" || off == Word) {
+				c.emptyAll()
+				emptiesAt = slipSteps
+			}
 		}
 		c.mend()
 	})
@@ -253,6 +262,31 @@ func (c *careless) boot() {
 	c.write(booting[0], settleTime)
 	for _, s := range founders {
 		c.crash(s)
+	}
+}
+
+// emptyAll stops all processes, and starts the founders on empty directories while a client writes. No other
+// process can tell them that their cluster exists. Afterwards they get their directories back.
+func (c *careless) emptyAll() {
+	for _, s := range c.servers {
+		c.crash(s)
+	}
+	founders := c.servers[:c.founders]
+	var before []server
+	c.silent = true
+	for _, s := range founders {
+		before = append(before, *s)
+		s.dir = "missing"
+		c.start(s, mounted)
+	}
+	c.write(founders[0], settleTime)
+	c.silent = false
+	for i, s := range founders {
+		c.crash(s)
+		*s = before[i]
+	}
+	if c.grown() {
+		c.start(c.servers[c.anchor-1], mounted)
 	}
 }
 

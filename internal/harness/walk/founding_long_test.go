@@ -13,7 +13,7 @@ func TestTheUsualFoundingWalks(t *testing.T) { foundingWalks(t, 0, 48) }
 // Each subject has every fourth seed.
 func TestFoundingWalksLoseAWriteWithoutEachRule(t *testing.T) {
 	const subjects, seeds = 4, 400
-	for _, off := range []walk.Rule{walk.Charter, walk.Listening, walk.Fstab} {
+	for _, off := range []walk.Rule{walk.Charter, walk.Listening, walk.Word, walk.Fstab} {
 		t.Run(string(off), func(t *testing.T) {
 			for subject := range uint64(subjects) {
 				lost := false

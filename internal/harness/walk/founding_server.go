@@ -43,6 +43,7 @@ type server struct {
 	host interface {
 		Err() error
 		Founding() error
+		Init() error
 	}
 	close func() error
 	edit  func(context.Context, node.Edit) error
@@ -80,11 +81,19 @@ func (c *careless) configure(id process.ID, config *node.Config) {
 	}
 	config.Storage.FS = system{config.Storage.FS, tables, c.off == Charter}
 	small(&config.Storage)
+	config.AutoInit = c.off == Word
 	if c.off != Listening {
 		config.Network = outerNetwork{config.Network}
 	}
 	if c.subject != Registers {
 		config.Timeouts = node.Timeouts{Heartbeat: heartbeat, Suspect: suspect}
+	}
+}
+
+// permit lets p1 found the cluster. The other founders must do without a permission of their own.
+func (c *careless) permit(s *server) {
+	if s.id == 1 && !c.silent {
+		_ = s.host.Init() // It fails only if a member has stopped the process already.
 	}
 }
 
@@ -97,6 +106,7 @@ func (c *careless) open(config node.Config) (*node.Node, error) {
 	}
 	s := c.servers[config.Process-1]
 	s.host, s.close = p.Node(), p.Close
+	c.permit(s)
 	s.edit = func(ctx context.Context, e node.Edit) error {
 		_, err := p.Node().Edit(ctx, e)
 		return err
@@ -119,6 +129,7 @@ func (c *careless) openRegisters(config node.RegistersConfig) (*node.Registers, 
 	}
 	s := c.servers[config.Process-1]
 	s.host, s.close = r, r.Close
+	c.permit(s)
 	s.edit = func(ctx context.Context, e node.Edit) error {
 		_, err := r.Edit(ctx, e)
 		return err
