@@ -54,6 +54,7 @@ func (s Setup) Node() (node.Config, error) {
 		Cluster: benchCluster, Process: idOf(s.Member), Composition: &variant, Dir: s.Dir,
 		Peers: map[process.ID]string{}, Disks: asked.Disks, Options: &options, Logger: log,
 		TrustedNetwork: []string{node.TrustLinks}, // The messages are made up, and the rivals have no TLS.
+		AutoInit:       true,
 	}
 	for i, address := range s.Addresses {
 		config.Peers[idOf(i)] = address

@@ -79,6 +79,7 @@ func followTheManual(t *testing.T, i *image) {
 	m.container(t, 2).start(t)
 	m.keepOut(t, strings.Replace(of(3), address(3), address(9), 1))
 	m.container(t, 3).start(t)
+	m.found(t, typed(t, "operations.md", "paxon init"))
 	m.send(t, "first", 1, 2, 3)
 
 	m.rotate(t)

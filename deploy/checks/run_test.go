@@ -13,6 +13,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -174,14 +175,40 @@ type cluster struct {
 	containers map[int]*container
 }
 
-// up starts processes together, and waits until all are ready.
-func (c *cluster) up(t *testing.T, name string, ids ...int) {
+func (c *cluster) start(t *testing.T, name string, ids ...int) {
 	t.Helper()
 	for _, id := range ids {
 		c.configure(t, c.container(t, id), name)
 		c.container(t, id).start(t)
 	}
+}
+
+// up starts processes together, and waits until all are ready.
+func (c *cluster) up(t *testing.T, name string, ids ...int) {
+	t.Helper()
+	c.start(t, name, ids...)
 	c.await(t, ids...)
+}
+
+// found waits until process 1 asks for "paxon init", and runs that command line there.
+func (c *cluster) found(t *testing.T, line []string) {
+	t.Helper()
+	c.expect(t, `run "paxon init"`, func() (string, error) {
+		_, err := c.container(t, 1).exec(t, nil, "paxon", "status", "--ready")
+		return fmt.Sprint(err), nil
+	})
+	require.Contains(t, c.paxon(t, 1, line[1:]...), "the cluster is founded, and ready")
+}
+
+// initOfAPod returns what docs/deploy.md runs in the first pod of a new cluster.
+func (c *cluster) initOfAPod(t *testing.T) []string {
+	t.Helper()
+	pod := "paxon-1"
+	if c.store {
+		pod = "paxon-kv-1"
+	}
+	words := typed(t, "deploy.md", "kubectl exec "+pod+" -- paxon init")
+	return words[slices.Index(words, "--")+1:]
 }
 
 func (c *cluster) await(t *testing.T, ids ...int) {
@@ -304,7 +331,11 @@ func life(t *testing.T, newCluster func() *cluster) {
 	old := newCluster()
 	old.configure(t, old.container(t, 1), "")
 	require.Error(t, old.ready(t, old.network, old.container(t, 1)))
-	old.up(t, "", 1, 2, 3)
+	old.start(t, "", 1, 2, 3)
+	if _, waits := old.platform.(kubernetes); waits {
+		old.found(t, old.initOfAPod(t))
+	}
+	old.await(t, 1, 2, 3)
 	old.write(t, 1, "before the backup")
 	old.container(t, 3).stop(t)
 	old.up(t, "", 3)

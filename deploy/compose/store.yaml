@@ -20,6 +20,7 @@ x-cluster: &cluster
   # The processes are on the project's own network, and the ports below are published on loopback only.
   PAXON_TRUSTED_NETWORK: links,clients
   PAXON_API_HOSTS: localhost # So a web page cannot reach them under a name of its own.
+  PAXON_AUTO_INIT: "true" # A trial needs no "paxon init". Remove this line before you store real data.
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_REDIS: ":6379"
   PAXON_METRICS: ":7201"

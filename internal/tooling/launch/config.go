@@ -35,7 +35,7 @@ type Config struct {
 	Keys    *secure.KeyFiles
 	// Addresses and Peers are by the id of the process.
 	Addresses, Peers map[int]string
-	Join             bool
+	Join, AutoInit   bool
 	Engine           string
 	SplitCommands    bool
 	RequirepassFile  string
@@ -86,6 +86,9 @@ func (c Config) Write(dir string) error {
 	}
 	if c.Join {
 		y.word("join", "true")
+	}
+	if c.AutoInit {
+		y.word("autoInit", "true")
 	}
 	if c.TrustedNetwork {
 		y.word("trustedNetwork", "[links, clients]")
