@@ -107,7 +107,7 @@ func (f *founding) calledBy() string {
 		return ""
 	}
 	callers := slices.Sorted(maps.Keys(f.callers))
-	return fmt.Sprintf("the cluster seems to exist already, because %s called %v, and was refused (%.500v): "+
+	return fmt.Sprintf("the cluster seems to exist already, because calls of %s to %v have failed (%.500v): "+
 		"stop %[2]v and look for its missing directory, or replace it by a process with a new number; if "+
 		"the cluster is new, correct the secret or the file of each caller, or stop them and restart %[2]v",
 		names(callers), f.host.id, f.callers[callers[0]])

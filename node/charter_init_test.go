@@ -222,7 +222,7 @@ func TestInitIsRefusedOnceAMemberHasCalled(t *testing.T) {
 				c.Stop(2)
 				<-time.After(longWait)
 				require.True(t, c.Node(1).AwaitsInit())
-				require.ErrorContains(t, c.Node(1).Founding(), "p2 called p1, and was refused")
+				require.ErrorContains(t, c.Node(1).Founding(), "calls of p2 to p1 have failed")
 				require.ErrorContains(t, c.Node(1).Init(), "the cluster seems to exist already")
 			})
 		})

@@ -15,6 +15,7 @@ import (
 	"paxon/command/internal/clientcmd"
 	"paxon/command/internal/kvcmd"
 	"paxon/internal/envelope"
+	"paxon/internal/report"
 	"paxon/internal/text"
 	"paxon/internal/wait"
 )
@@ -22,6 +23,8 @@ import (
 const (
 	// pause is the time between two questions.
 	pause = 100 * time.Millisecond
+	// lasting is how many answers in a row must give a reason before it is noted. Most pass at once.
+	lasting = 5
 	// answerTime is how long one question may take.
 	answerTime = 15 * time.Second
 	// startTime is how long the command waits for the port of a process that has just been started.
@@ -39,7 +42,7 @@ type Init struct {
 type founder func(ctx context.Context, permit bool) (envelope.Founding, error)
 
 // Run gives one founder the permission to found its cluster, and waits until that process is ready. It notes
-// each new reason for waiting.
+// each reason for waiting that lasts.
 func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, args ...any)) error {
 	if o.Timeout < 0 {
 		return cli.Usagef("--timeout %v: expected a time to wait, or 0 for no limit", o.Timeout)
@@ -87,16 +90,19 @@ func permit(ctx context.Context, ask founder) (envelope.Founding, error) {
 // await follows a process that has got the permission. It never gives that again, because the person has
 // judged only this start of the process.
 func await(ctx context.Context, ask founder, state envelope.Founding, note func(string, ...any)) error {
-	noted := ""
+	last, repeats := "", 0
 	for state.Problem != "" {
-		problem := text.Printable(strings.TrimPrefix(state.Problem, "node: "))
+		problem := shorten(state.Problem)
 		if state.AwaitsInit {
 			return fmt.Errorf("the process has restarted or was called, and so has lost the permission: %s",
 				problem)
 		}
-		if problem != noted {
-			noted = problem
-			note("%s", problem)
+		if problem != last {
+			last, repeats = problem, 0
+		}
+		repeats++
+		if repeats == lasting {
+			note("waiting: %s", problem)
 		}
 		err := wait.For(ctx, pause)
 		if err == nil {
@@ -113,6 +119,14 @@ func await(ctx context.Context, ask founder, state envelope.Founding, note func(
 		}
 	}
 	return nil
+}
+
+// shorten leaves out of a problem what the person knows: that the process waits for the founding.
+func shorten(problem string) string {
+	if _, reason, waits := strings.Cut(problem, report.Founding+": "); waits {
+		problem = reason
+	}
+	return text.Printable(strings.TrimPrefix(problem, "node: "))
 }
 
 func (ask founder) inTime(ctx context.Context, permit bool) (envelope.Founding, error) {

@@ -3,6 +3,7 @@ package initcmd
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -13,6 +14,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/internal/envelope"
+	"paxon/internal/report"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/api"
@@ -48,13 +50,14 @@ func telling(t *testing.T, states ...envelope.Founding) founder {
 	}
 }
 
-func TestEachNewReasonIsNotedOnce(t *testing.T) {
+func TestAReasonThatLastsIsNotedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var said notes
-		first := envelope.Founding{Problem: "node: p3 is missing"}
-		ask := telling(t, first, envelope.Founding{Problem: "no leader"}, envelope.Founding{})
-		require.NoError(t, await(t.Context(), ask, first, said.add))
-		require.Equal(t, notes{"p3 is missing", "no leader"}, said)
+		first := envelope.Founding{Problem: "node: p1 " + report.Founding + ": p3 is missing"}
+		states := append(slices.Repeat([]envelope.Founding{first}, 3*lasting),
+			envelope.Founding{Problem: "no leader"}, envelope.Founding{})
+		require.NoError(t, await(t.Context(), telling(t, states...), first, said.add))
+		require.Equal(t, notes{"waiting: p3 is missing"}, said)
 	})
 }
 
