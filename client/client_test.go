@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -163,4 +164,36 @@ func TestExpiredMayBeDelivered(t *testing.T) {
 		"whether it was delivered is not known: look for it before you send it as a new client")
 	require.ErrorContains(t, &client.NotDeliveredError{Sequence: 1, Status: tob.TooLarge},
 		"is not delivered: too large")
+}
+
+func TestWavesOfCallersKeepTheirConnections(t *testing.T) {
+	const callers = 100
+	var arrived sync.WaitGroup
+	var addresses sync.Map
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		addresses.Store(r.RemoteAddr, true)
+		arrived.Done()
+		arrived.Wait()
+		_, _ = io.WriteString(w, `{"instance":1}`)
+	}))
+	defer server.Close()
+	c, err := client.New(server.URL)
+	require.NoError(t, err)
+	defer c.Close()
+	for range 2 {
+		arrived.Add(callers)
+		var wave sync.WaitGroup
+		for range callers {
+			wave.Go(func() {
+				_, err := c.Broadcast(t.Context(), nil)
+				assert.NoError(t, err)
+			})
+		}
+		wave.Wait()
+	}
+	connections := 0
+	for range addresses.Range {
+		connections++
+	}
+	require.Equal(t, callers, connections)
 }
