@@ -16,7 +16,8 @@
 //	            whichever processes it is sent
 //	CL2 Order   the messages of one client are delivered in the order of their sequences
 //	CL3 Bound   a Stream has a bounded number of requests, each with buffers of 64 KiB, and holds the
-//	            message that is being sent; while the process accepts no more, Send waits
+//	            message that is being sent and, behind a proxy, some 65,536 runs of answers; while the
+//	            process accepts no more, Send waits
 //	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
 //	CL6 Same    a Client yields deliveries of one cluster; so do Clients with one Pin, and one call of

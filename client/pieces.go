@@ -11,17 +11,24 @@ import (
 	"paxon/tob"
 )
 
-// mostPieces is how many ended requests of a Stream may wait for Receive, besides its last one. Each holds a
-// connection.
-const mostPieces = 8
+const (
+	// mostPieces is how many ended requests of a Stream may have unread answers, besides its last one. Each
+	// holds a connection.
+	mostPieces = 8
+	// pieceBytes is the size from which a request takes no more messages. It may exceed that by one buffer,
+	// and still stays well below the 1 MiB that nginx allows by default. A longer message goes alone.
+	pieceBytes = 512 << 10
+)
 
 // pieces carries a Stream whose header a proxy has withheld. A request then gets its answers only after its
 // body has ended. So the messages go in a series of short streams, the pieces, and a Flush ends one.
 //
 // A piece stays open until the process has begun to answer the one before, and takes the messages of further
 // flushes meanwhile. So frequent flushes share a request, and no piece overtakes another inside a proxy that
-// collects bodies. The sender never waits for the receiver: while mostPieces are unread, the open one grows.
-// CloseSend ends that one too, so all messages are delivered without a Receive.
+// collects bodies. Once the open piece is full, the sender fills one more, and then waits.
+//
+// The answers are read into memory as they come. So all messages are delivered without a Receive, as far as
+// they would be on a direct stream.
 type pieces struct {
 	ctx    context.Context
 	client *Client
@@ -34,12 +41,14 @@ type pieces struct {
 	unread  chan struct{} // It has a token for each piece in ended, and one for the piece that run awaits.
 	closed  chan struct{} // Closed behind flushed. The last piece needs no token.
 	failed  atomic.Pointer[error]
+	working context.Context // It ends with ctx, or once failed is set.
+	stop    context.CancelFunc
+	answers answerQueue
 
 	// These belong to the sender.
 	writing *Stream // The open piece, from a write to the next flush.
 	counted int     // The messages of the whole Stream at the last flush.
-
-	reading *Stream // It belongs to the receiver.
+	size    int     // The bytes of the last piece.
 }
 
 // startPieces returns pieces that last until ctx ends.
@@ -49,15 +58,18 @@ func startPieces(ctx context.Context, c *Client, name tob.Client) *pieces {
 		flushed: make(chan *Stream, 1), ended: make(chan *Stream, mostPieces+1),
 		unread: make(chan struct{}, mostPieces), closed: make(chan struct{}),
 	}
+	p.working, p.stop = context.WithCancel(ctx)
 	go p.run()
+	go p.collect()
 	return p
 }
 
-// Write adds bytes to the open piece. The caller must call flush at the end of their message, or after an
-// error.
-func (p *pieces) Write(b []byte) (n int, err error) {
-	if err = p.open(); err == nil {
+// write adds bytes to the open piece. The last message that they begin has a payload of a length. The caller
+// must call flush at the end of that message, or after an error.
+func (p *pieces) write(b []byte, length int) (n int, err error) {
+	if err = p.open(length); err == nil {
 		n, err = p.writing.pipe.Write(b)
+		p.size += n
 	}
 	if err != nil {
 		//nolint:errorlint // Its type would tell the outcome of one piece as that of all.
@@ -66,19 +78,23 @@ func (p *pieces) Write(b []byte) (n int, err error) {
 	return n, nil
 }
 
-// open sets writing: to the open piece, or to a new one if that has ended.
-func (p *pieces) open() (err error) {
+// open sets writing: to the open piece, or to a new one if that has ended or lacks room for a payload.
+func (p *pieces) open(length int) (err error) {
 	if failed := p.failed.Load(); failed != nil {
 		return *failed
 	}
 	if p.writing != nil {
 		return nil
 	}
-	select {
-	case p.writing = <-p.flushed:
-	default:
-		p.writing, err = p.client.ShortStream(p.ctx, p.name)
+	if p.size+length <= pieceBytes {
+		select {
+		case p.writing = <-p.flushed:
+			return nil
+		default:
+		}
 	}
+	p.size = 0
+	p.writing, err = p.client.ShortStream(p.ctx, p.name)
 	return err
 }
 
@@ -89,8 +105,18 @@ func (p *pieces) flush(messages int) {
 	}
 	p.writing.messages += messages - p.counted
 	p.counted = messages
-	p.flushed <- p.writing // It has room, because open has left it empty.
+	select {
+	case p.flushed <- p.writing: // It waits while a full piece is there.
+	case <-p.working.Done():
+		p.writing.Close()
+	}
 	p.writing = nil
+}
+
+// fail refuses further messages.
+func (p *pieces) fail(err error) {
+	p.failed.Store(&err)
+	p.stop()
 }
 
 // close says that no further message comes. It must be called once, after flush.
@@ -99,7 +125,7 @@ func (p *pieces) close() {
 	close(p.closed)
 }
 
-// run ends one piece after the other, and hands each to the receiver.
+// run ends one piece after the other, and hands each to collect.
 func (p *pieces) run() {
 	for {
 		select {
@@ -119,7 +145,7 @@ func (p *pieces) run() {
 		p.ended <- piece      // It has room for each token, and for the last piece.
 		<-piece.begun
 		if piece.failed != nil {
-			p.failed.Store(&piece.failed)
+			p.fail(piece.failed)
 			return
 		}
 	}
@@ -140,34 +166,38 @@ func (p *pieces) next(from <-chan *Stream) (*Stream, error) {
 	}
 }
 
-// receive is Stream.Receive. After an answer, reading is the piece that has brought it.
-func (p *pieces) receive() (Answer, error) {
+// collect reads the answers of one piece after the other.
+func (p *pieces) collect() {
 	for {
-		if p.reading == nil {
-			piece, err := p.next(p.ended)
-			if errors.Is(err, errNoPiece) {
-				return Answer{}, io.EOF
-			}
-			if err != nil {
-				return Answer{}, err
-			}
-			p.reading = piece
-			select {
-			case <-p.unread:
-			default: // The last piece may have no token.
-			}
+		piece, err := p.next(p.ended)
+		if errors.Is(err, errNoPiece) {
+			err = io.EOF
 		}
-		a, err := p.reading.Receive()
-		if err == nil {
-			return a, nil
+		if err != nil {
+			p.answers.end(err)
+			return
 		}
-		if !errors.Is(err, io.EOF) {
-			p.failed.Store(new(err))
-			return Answer{}, p.doubted(err)
+		select {
+		case <-p.unread:
+		default: // The last piece may have no token.
 		}
-		p.reading.Close()
-		p.reading = nil
+		if err := p.read(piece); !errors.Is(err, io.EOF) {
+			p.fail(err)
+			p.answers.end(p.doubted(err))
+			return
+		}
+		piece.Close()
 	}
+}
+
+// read queues the answers of a piece. The error is that of its Receive.
+func (p *pieces) read(piece *Stream) (err error) {
+	var some []Answer
+	for err == nil {
+		some, err = piece.ReceiveBatch(some[:0])
+		p.answers.add(p.ctx, some)
+	}
+	return err
 }
 
 // doubted turns the error of a piece into that of the whole Stream. Even if this piece has not reached the

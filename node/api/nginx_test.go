@@ -53,8 +53,7 @@ func TestBehindNginx(t *testing.T) {
 	h := New(openNode(t))
 	lost, running := httptest.NewServer(h), httptest.NewServer(h)
 	t.Cleanup(running.Close)
-	// The stream must fill the buffers of loopback. On other links a short one does that.
-	first, c := behindNginx(t, lost.URL, ""), behindNginx(t, running.URL, "client_max_body_size 0;")
+	first, c := behindNginx(t, lost.URL, ""), behindNginx(t, running.URL, "")
 	lost.Close()
 
 	_, err := c.Broadcast(ctx, []byte("one"))

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"io"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -75,37 +75,40 @@ func TestAStreamInPiecesMayAwaitEachAnswer(t *testing.T) {
 	require.Equal(t, io.EOF, err)
 }
 
-func TestAStreamInPiecesMayBeReadAfterItsEnd(t *testing.T) {
+// The proxy has the default limit of nginx. It passes nothing on until the sender has filled a piece.
+func TestAStreamInPiecesStaysBelowTheLimitAndMayBeReadAfterItsEnd(t *testing.T) {
 	t.Parallel()
-	const messages, spaced = 1000, 8
-	passed := make(chan struct{}, messages)
-	_, s := streamBehindGo(t, collecting(New(openNode(t)), func(int32, http.ResponseWriter) bool {
-		passed <- struct{}{}
+	const messages, limit = 6000, 1 << 20
+	filled := make(chan struct{})
+	var requests atomic.Int32
+	proxy := collecting(New(openNode(t)), func(int32, http.ResponseWriter) bool {
+		<-filled
+		requests.Add(1)
 		return true
-	}))
+	})
+	_, s := streamBehindGo(t, http.MaxBytesHandler(proxy, limit))
 	for i := range uint64(messages) {
-		sendNow(t, s, i+1, 10)
-		if i < spaced { // These are as many pieces as may end unread.
-			<-passed
+		if sendNow(t, s, i+1, 1000); i == 400 {
+			close(filled)
 		}
 	}
+	require.NoError(t, s.Send(messages+1, make([]byte, 60_000)))
+	require.NoError(t, s.Send(messages+2, make([]byte, limit-100)))
 	var answers []client.Answer
 	err := s.CloseSend()
-	select {
-	case <-passed:
-	case <-time.After(time.Minute):
-		require.Fail(t, "the last piece waits for a Receive")
-	}
 	for err == nil {
 		answers, err = s.ReceiveBatch(answers)
 	}
 	require.Equal(t, io.EOF, err)
+	require.Len(t, answers, messages+2)
+	answers = slices.DeleteFunc(answers, func(a client.Answer) bool { return a.Status == tob.TooLarge })
 	require.Len(t, answers, messages)
 	for i, a := range answers {
 		require.EqualValues(t, i+1, a.Sequence)
 		require.Equal(t, tob.Delivered, a.Status)
+		require.True(t, i == 0 || answers[i-1].Position.Less(a.Position))
 	}
-	require.Empty(t, passed, "all other flushes share a request")
+	require.Less(t, requests.Load(), int32(messages-390), "flushes share a request")
 }
 
 // CL8.
