@@ -6,7 +6,7 @@ import (
 )
 
 // UsageError is a mistake in the command line or in a configuration. The program ends with status 2 for it,
-// and with 1 for any other error.
+// and with 1 for most other errors.
 type UsageError struct{ Err error }
 
 // Usagef makes a UsageError of a text.
@@ -46,6 +46,17 @@ func (e *ResumableError) Error() string { return e.Err.Error() + ": " + e.How }
 
 // Unwrap gives the reason.
 func (e *ResumableError) Unwrap() error { return e.Err }
+
+// StatusError is a failure with an exit status of its own, which the help of its command explains.
+type StatusError struct {
+	Err    error
+	Status int
+}
+
+func (e *StatusError) Error() string { return e.Err.Error() }
+
+// Unwrap gives the failure.
+func (e *StatusError) Unwrap() error { return e.Err }
 
 // EndedError is the exit status of a program that this one ran in its place. That program has said why.
 type EndedError struct{ Status int }

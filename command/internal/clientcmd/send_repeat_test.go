@@ -1,8 +1,10 @@
 package clientcmd
 
 import (
+	"errors"
 	"fmt"
 	"io"
+	"math"
 	"net/http"
 	"net/http/httptest"
 	"strconv"
@@ -13,6 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/cli"
+	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"
 	"paxon/tob"
@@ -20,6 +24,7 @@ import (
 
 // rerun is a process, and a client that sends from sequence 1 again and again.
 type rerun struct {
+	node     *node.Node
 	to       []string
 	name     tob.Client
 	requests atomic.Int64
@@ -31,7 +36,7 @@ func newRerun(t *testing.T, instead func(http.ResponseWriter, *http.Request) boo
 	n := nodetest.New(t, nodetest.Config{Processes: 1}).Node(1)
 	name, err := n.NewClient(t.Context())
 	require.NoError(t, err)
-	r, routes := &rerun{name: name}, api.New(n)
+	r, routes := &rerun{node: n, name: name}, api.New(n)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		r.requests.Add(1)
 		if instead == nil || !instead(w, request) {
@@ -101,25 +106,31 @@ func TestARepeatedRunPrintsItsPositionsInFewRequests(t *testing.T) {
 	require.Equal(t, second, positionsAt(t, r.to))
 }
 
-func TestALineThatCannotBeComparedFailsTheCommand(t *testing.T) {
-	for outcome, want := range map[string]string{"unknown": usedBefore, "delivered": deliveredBefore} {
-		r := newRerun(t, func(w http.ResponseWriter, r *http.Request) bool {
-			if r.URL.Path != "/v1/broadcast" {
-				return false
-			}
-			w.Header().Set("Content-Type", "application/json")
-			w.WriteHeader(http.StatusConflict)
-			_, _ = fmt.Fprintf(w, `{"error":"gone","status":"forgotten","outcome":%q}`, outcome)
-			return true
-		})
-		printed, err := r.send(t, "a\nb\n")
-		require.Equal(t, want+"\n"+want+"\n", printed)
-		if outcome == "unknown" {
-			require.ErrorContains(t, err, "has used 2 of these sequences before")
-		} else {
-			require.NoError(t, err, "a process that is not upgraded yet is believed as before")
+// The earlier run has ten lines, and others have sent 12 MiB since.
+func TestAResumedRunSkipsTheMessagesOfOthers(t *testing.T) {
+	var skipped atomic.Bool
+	r := newRerun(t, func(_ http.ResponseWriter, r *http.Request) bool {
+		if r.URL.Query().Get("from") == fmt.Sprint(math.MaxInt64, "/0") {
+			skipped.Store(true)
 		}
+		return false
+	})
+	_, err := r.send(t, linesOfDay("mon", 0, 5))
+	require.NoError(t, err)
+	for range 12 {
+		_, err := r.node.Broadcast(t.Context(), make([]byte, 1<<20))
+		require.NoError(t, err)
 	}
+	first, err := r.send(t, linesOfDay("mon", 0, 10))
+	require.NoError(t, err)
+	require.True(t, skipped.Load(), "the read has ended early")
+
+	printed, err := r.send(t, linesOfDay("mon", 0, 7)+linesOfDay("tue", 7, 40))
+	require.ErrorContains(t, err, fmt.Sprintf("message 8 of client %v", r.name))
+	require.Equal(t, strings.Fields(first)[:7], strings.Fields(printed))
+	printed, err = r.send(t, linesOfDay("mon", 0, 40))
+	require.NoError(t, err, "no line behind the taken one is delivered")
+	require.True(t, strings.HasPrefix(printed, first))
 }
 
 func TestFreshLinesShareAStreamWithoutTheDeliveries(t *testing.T) {
@@ -147,14 +158,15 @@ func forget(w http.ResponseWriter, r *http.Request, upTo uint64) bool {
 	return true
 }
 
-func TestARunIsARetryIfALaterLineMatches(t *testing.T) {
+func TestALineThatCannotBeComparedFailsTheCommand(t *testing.T) {
 	const unsure = "of these sequences before"
 	for name, c := range map[string]struct {
 		forgotten    uint64
 		input, error string
 	}{
-		"the same lines":       {9, linesOfDay("mon", 0, 10), ""},
-		"and more":             {9, linesOfDay("mon", 0, 30), ""},
+		"the same lines":       {9, linesOfDay("mon", 0, 10), unsure},
+		"and more":             {9, linesOfDay("mon", 0, 30), unsure},
+		"the same last line":   {9, linesOfDay("tue", 0, 9) + linesOfDay("mon", 9, 10), unsure},
 		"other lines":          {9, linesOfDay("tue", 0, 30), "as a new client"},
 		"fewer lines":          {9, linesOfDay("mon", 0, 9), unsure},
 		"only new lines match": {10, linesOfDay("tue", 0, 30), unsure},
@@ -169,11 +181,9 @@ func TestARunIsARetryIfALaterLineMatches(t *testing.T) {
 			upTo.Store(c.forgotten)
 			printed, err := r.send(t, c.input)
 			require.EqualValues(t, c.forgotten, strings.Count(printed, usedBefore))
-			if c.error == "" {
-				require.NoError(t, err)
-			} else {
-				require.ErrorContains(t, err, c.error)
-			}
+			require.ErrorContains(t, err, c.error)
+			special, ok := errors.AsType[*cli.StatusError](err)
+			require.Equal(t, c.error == unsure, ok && special.Status == 3)
 		})
 	}
 }

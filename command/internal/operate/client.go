@@ -31,7 +31,11 @@ has named the client.
 
 In a Byzantine cluster any process may lie. With --signing-key the command signs
 each message, and hands it to all processes of --to. It prints only a position
-that more of them answer than may lie. Without a key it trusts one process.`,
+that more of them answer than may lie. Without a key it trusts one process.
+
+Exit status: 3 if a line has got "sequence used before", and all others are
+delivered. The process could not compare that line with the earlier message, as
+after a truncation. Another run changes nothing, so end a retry loop on 0 and 3.`,
 		Example: `  paxon send hello
   seq 10 | paxon send -
 

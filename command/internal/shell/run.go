@@ -52,11 +52,15 @@ func Run(ctx context.Context, root *cobra.Command, args []string) int {
 	var usage *cli.UsageError
 	var ended *cli.EndedError
 	var resumable *cli.ResumableError
+	var special *cli.StatusError
 	switch {
 	case err == nil:
 		return 0
 	case errors.As(err, &ended):
 		return ended.Status
+	case errors.As(err, &special):
+		say("%v", err)
+		return special.Status
 	case errors.As(err, &usage):
 		say("%v\nSee %q.", advised(err), command.CommandPath()+" --help")
 		return StatusUsage
