@@ -130,8 +130,12 @@ func (c *caller) try(s *session, lane int, value string, named bool, timeout tim
 		o.At, err = s.client.BroadcastSigned(ctx, m, c.round.Keys.Sign(m))
 	}
 	o.Return = c.round.recorder.now()
+	noEffect := !named && err != nil && !client.MayBeDelivered(err)
 	if o.Unknown, err = unknown(err); err != nil {
 		return false, err
+	}
+	if noEffect { // The history lacks the call, so a read that shows its message is a violation.
+		return false, nil
 	}
 	if o.Unknown {
 		o.At, c.lanes[lane] = tob.Position{}, c.round.recorder.lane()

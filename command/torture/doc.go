@@ -48,7 +48,8 @@
 //
 // With Config.Liars, TT1 to TT3 and TT5 hold for the correct processes. Named clients then sign.
 //
-// A call without an answer has an unknown outcome, and stays in the history as such.
+// A call without an answer has an unknown outcome, and stays in the history as such. A plain broadcast that
+// has failed without an effect is left out, so TT1 fails if its message is delivered.
 //
 // # State machines
 //

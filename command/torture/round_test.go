@@ -169,7 +169,7 @@ func TestOtherOrder(t *testing.T) {
 	requireViolation(t, f.config())
 }
 
-// TestBrokenAnswers stands between clients and processes and loses, or doubles, one broadcast that it
+// TestBrokenAnswers stands between clients and processes and loses, denies or doubles one broadcast that it
 // answers.
 func TestBrokenAnswers(t *testing.T) {
 	t.Parallel()
@@ -177,6 +177,11 @@ func TestBrokenAnswers(t *testing.T) {
 	for name, handle := range map[string]func(w http.ResponseWriter, again func() http.ResponseWriter){
 		"acknowledged and lost": func(w http.ResponseWriter, _ func() http.ResponseWriter) {
 			_, _ = io.WriteString(w, `{"instance":3,"offset":100}`)
+		},
+		"refused and delivered": func(w http.ResponseWriter, again func() http.ResponseWriter) {
+			again()
+			w.WriteHeader(http.StatusServiceUnavailable)
+			_, _ = io.WriteString(w, `{"error":"none","status":"no leader","outcome":"not delivered"}`)
 		},
 		"broadcast twice": func(w http.ResponseWriter, again func() http.ResponseWriter) {
 			again()
