@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"testing"
@@ -13,7 +14,9 @@ import (
 	"paxon/machine"
 	"paxon/machine/state"
 	"paxon/node"
+	"paxon/node/backup"
 	"paxon/node/nodetest"
+	"paxon/node/storage"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/tob"
@@ -400,4 +403,38 @@ func (c *cluster) edit(e node.Edit) {
 	}
 	_, err := c.Node(2).Edit(c.ctx, e)
 	require.NoError(c.t, err)
+}
+
+func TestARestoredClusterHasHigherTermsThanTheLostOnes(t *testing.T) {
+	var file, salvaged bytes.Buffer
+	var lost uint64
+	term := func(c *cluster) (number uint64) {
+		require.NoError(c.t, c.at[1].Lead(c.ctx, func(ctx context.Context, t *machine.Term) error {
+			number = t.Number()
+			_, err := c.at[1].Backup(ctx, io.Discard)
+			if err == nil {
+				_, err = t.Do(ctx, []byte("a backup ends no term"))
+			}
+			return err
+		}))
+		return number
+	}
+	run(t, nodetest.Config{Processes: 1}, nil, func(c *cluster) {
+		term(c)
+		_, err := c.at[1].Backup(c.ctx, &file)
+		require.NoError(c.t, err)
+		lost = term(c)
+		require.EqualValues(c.t, 2, lost)
+		c.Stop(1)
+		s, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+		require.NoError(c.t, err)
+		require.NoError(c.t, machine.SalvageBackup(c.ctx, s, 0, newCounter(), &salvaged))
+		require.NoError(c.t, s.Close())
+	})
+	for want, from := range map[uint64][]byte{lost: file.Bytes(), lost + 1: salvaged.Bytes()} {
+		begin := beginning(t, from, map[process.ID]bool{1: true})
+		run(t, nodetest.Config{Processes: 1}, begin, func(c *cluster) {
+			require.Equal(c.t, backup.Gap+want, term(c))
+		})
+	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"paxon/machine"
 	"paxon/node"
+	nodebackup "paxon/node/backup"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
@@ -183,7 +184,7 @@ func TestTermVersionAndTimeGoOnFromBackups(t *testing.T) {
 			require.Equal(c.t, []any{last.Time, uint32(2)}, []any{first.Time, first.Version})
 			require.Zero(c.t, c.status(1).Holder, "p1 of the new cluster is another process")
 			j := c.next(c.lead(c.ctx, 2))
-			require.EqualValues(c.t, 2, j.Number())
+			require.EqualValues(c.t, nodebackup.Gap+2, j.Number())
 			c.do(j, "a", 2)
 		})
 	}
