@@ -1,6 +1,9 @@
 package envelope
 
-import "paxon/process"
+import (
+	"paxon/process"
+	"paxon/register"
+)
 
 // OriginHeader has an Origin as JSON, in each answer with deliveries.
 const OriginHeader = "Paxon-Origin"
@@ -10,4 +13,6 @@ const OriginHeader = "Paxon-Origin"
 type Origin struct {
 	Process     process.ID            `json:"process"`
 	Directories map[process.ID]string `json:"directories"`
+	// RestoredAt is node.Node.RestoredAt, which no status has.
+	RestoredAt register.Instance `json:"restoredAt,omitempty"`
 }

@@ -13,6 +13,7 @@ import (
 
 	"paxon/internal/envelope"
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -42,7 +43,7 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set(envelope.EndHeader, envelope.EndMarked)
 	}
 	w.Header().Set(bufferingHeader, "no")
-	w.Header().Set(envelope.OriginHeader, originOf(h.node.ID(), h.node.Directories()))
+	w.Header().Set(envelope.OriginHeader, originOf(h.node.ID(), h.node.Directories(), h.node.RestoredAt()))
 	flushes := canFlush(w)
 	flush := func() error {
 		if !flushes {
@@ -142,8 +143,10 @@ const (
 )
 
 // originOf returns the value of envelope.OriginHeader. It prefers the newest processes.
-func originOf(self process.ID, known map[process.ID]string) string {
-	origin := envelope.Origin{Process: self, Directories: map[process.ID]string{self: known[self]}}
+func originOf(self process.ID, known map[process.ID]string, restoredAt register.Instance) string {
+	origin := envelope.Origin{
+		Process: self, Directories: map[process.ID]string{self: known[self]}, RestoredAt: restoredAt,
+	}
 	for _, p := range slices.Backward(slices.Sorted(maps.Keys(known))) {
 		if len(origin.Directories) <= originPeers && len(known[p]) <= directoryBytes {
 			origin.Directories[p] = known[p]

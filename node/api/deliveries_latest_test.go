@@ -54,7 +54,7 @@ func TestAnOriginIsShort(t *testing.T) {
 		known[p+1] = "a directory"
 	}
 	var origin envelope.Origin
-	require.NoError(t, json.Unmarshal([]byte(originOf(7, known)), &origin))
+	require.NoError(t, json.Unmarshal([]byte(originOf(7, known, 0)), &origin))
 	require.Len(t, origin.Directories, 1+originPeers)
 	require.Contains(t, origin.Directories, origin.Process)
 	require.Contains(t, origin.Directories, process.ID(500))

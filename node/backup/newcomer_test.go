@@ -99,3 +99,27 @@ func TestANewcomerOfARestoredClusterSkipsWhatTheFoundersSkip(t *testing.T) {
 		requireOneOrder(t, c, append(want, first(c, a), first(c, b)), 1, 4)
 	})
 }
+
+// Without lineage.json, a directory is as the release 563d37ee has restored it.
+func TestEachProcessLearnsWhereTheBackupEnds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		old := nodetest.New(t, nodetest.Config{})
+		want := send(old, 1, 3, "old")
+		require.Zero(t, old.Node(1).RestoredAt())
+		b := take(t, old.Node(1))
+		c := b.restore(t, nodetest.Config{Processes: 2, Spares: 2})
+		add(t, c, 1, 3)
+		want = requireOneOrder(t, c, want, 1, 2, 3)
+		for _, p := range []process.ID{1, 2, 3} {
+			require.Equal(t, b.Next, c.Node(p).RestoredAt())
+		}
+		c.Stop(1, 2, 3)
+		for _, p := range []process.ID{1, 2, 3} {
+			require.NoError(t, c.Files(p).Remove(p.String()+"/lineage.json"))
+			c.Start(p)
+		}
+		add(t, c, 1, 4)
+		requireOneOrder(t, c, want, 1, 2, 3, 4)
+		require.Zero(t, c.Node(4).RestoredAt())
+	})
+}

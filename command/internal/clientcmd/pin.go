@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"paxon/client"
+	"paxon/tob"
 )
 
 // AddCluster adds the flag that names the cluster of a command. It has no variable, because PAXON_CLUSTER
@@ -18,10 +19,14 @@ func (c *Connection) AddCluster(f *pflag.FlagSet) {
 		"stop at a cluster of another `NAME`, such as a restored one (default the first that answers)")
 }
 
-// pinned is Clients for a command that reconnects by itself. All of them talk to one cluster.
-func (c *Connection) pinned() ([]*client.Client, error) {
+// pinned is Clients for a command that reconnects by itself. All of them talk to one cluster. A reader
+// passes the position at which it begins.
+func (c *Connection) pinned(from tob.Position) ([]*client.Client, error) {
 	all, err := c.Clients()
 	c.pin = client.NewPin(c.cluster)
+	if c.cluster == "" {
+		c.pin = client.NewPinAt(from)
+	}
 	for i := range all {
 		all[i] = all[i].Pinned(c.pin)
 	}

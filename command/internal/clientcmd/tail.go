@@ -1,6 +1,7 @@
 package clientcmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/internal/envelope"
 	"paxon/internal/wait"
+	"paxon/node/backup"
 	"paxon/tob"
 )
 
@@ -32,7 +34,7 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if o.Format != "text" && o.Format != "json" {
 		return cli.Usagef("--format %q: expected text or json", o.Format)
 	}
-	processes, err := o.pinned()
+	processes, err := o.pinned(from)
 	if err != nil {
 		return err
 	}
@@ -60,6 +62,8 @@ func (o Tail) follow(ctx context.Context, all source, from tob.Position, w io.Wr
 		case refusedAs(err, client.OtherCluster):
 			return fmt.Errorf("stopped before %v: %w: to read the other cluster, begin again, or at a "+
 				"position that its backup has", from, err)
+		case refusedAs(err, client.Restored):
+			return o.chooseCluster(from, err)
 		case g != nil:
 			return o.skip(from, g)
 		case o.NoFollow || !client.Retryable(err):
@@ -74,7 +78,44 @@ func (o Tail) follow(ctx context.Context, all source, from tob.Position, w io.Wr
 }
 
 func (o Tail) resumeAt(from tob.Position, err error) error {
-	return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String() + o.clusterFlag()}
+	how := "to continue: --from " + from.String()
+	if !o.inDoubt(from) {
+		how += o.clusterFlag()
+	}
+	return &cli.ResumableError{Err: err, How: how}
+}
+
+// inDoubt reports whether a position is still that of --from, and may be of the cluster before a restore. The
+// name of the restored cluster would then vouch for it.
+func (o Tail) inDoubt(from tob.Position) bool {
+	restored, _ := backup.Origin(o.pin.Cluster())
+	given, _ := tob.ParsePosition(o.From) // Run has checked it.
+	return restored != "" && o.cluster == "" && from == given
+}
+
+// chooseCluster asks the user whose position it is. The reason of a source may quote several processes. Then
+// the lowest end of the backup counts, so that no liar makes a reader skip.
+func (o Tail) chooseCluster(from tob.Position, err error) error {
+	end := from
+	for _, at := range positionsIn(err, `ends before (\d+/0)`) {
+		if at.Less(end) {
+			end = at
+		}
+	}
+	cluster := cmp.Or(o.clusterFlag(), " --cluster NAME") // A quorum has not named its cluster yet.
+	return fmt.Errorf("%[1]w: if that position is from before the restore, discard what you have read from "+
+		"%[2]v on, and continue with \"--from %[2]v%[4]s\"; otherwise with \"--from %[3]v%[4]s\"",
+		err, end, from, cluster)
+}
+
+// positionsIn returns the positions that the group of a pattern finds in the text of an error.
+func positionsIn(err error, pattern string) (all []tob.Position) {
+	for _, found := range regexp.MustCompile(pattern).FindAllStringSubmatch(err.Error(), -1) {
+		if at, wrong := tob.ParsePosition(found[1]); wrong == nil {
+			all = append(all, at)
+		}
+	}
+	return all
 }
 
 // gap is the answer of a process that has truncated a position.
@@ -90,10 +131,8 @@ func gapOf(err error, from tob.Position) *gap {
 		return nil
 	}
 	g := &gap{err: err}
-	named := regexp.MustCompile(`expected (\S+) or later`)
-	for _, found := range named.FindAllStringSubmatch(err.Error(), -1) {
-		first, wrong := tob.ParsePosition(found[1])
-		if wrong == nil && from.Less(first) && (g.first.Instance == 0 || first.Less(g.first)) {
+	for _, first := range positionsIn(err, `expected (\S+) or later`) {
+		if from.Less(first) && (g.first.Instance == 0 || first.Less(g.first)) {
 			g.first = first
 		}
 	}

@@ -1,0 +1,57 @@
+package clientcmd
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+)
+
+// The backup has a message at 1/0. The old cluster went on, and the restored one has three more.
+func TestTailRefusesAPositionThatARestoreMayHaveLost(t *testing.T) {
+	old := nodetest.New(t, nodetest.Config{Processes: 1})
+	old.Broadcast(1, []byte("a"))
+	var file bytes.Buffer
+	taken, err := old.Node(1).Backup(t.Context(), &file, node.BackupOptions{Stale: true})
+	require.NoError(t, err)
+	name := taken.Name("demo")
+	restored := nodetest.New(t, nodetest.Config{Processes: 1, Open: func(c node.Config) (*node.Node, error) {
+		c.Cluster = name
+		_, err := node.Restore(t.Context(), c, &file)
+		require.NoError(t, err)
+		return node.Open(c)
+	}})
+	for _, m := range []string{"b", "c", "d"} {
+		restored.Broadcast(1, []byte(m))
+	}
+	to := []string{serving(t, api.New(restored.Node(1)))}
+	read := func(from string, follow bool, flags ...string) (string, error) {
+		var out strings.Builder
+		o := &Tail{From: from, NoFollow: !follow, Format: "text"}
+		aim(t, &o.Connection, to, flags...)
+		err := o.Run(t.Context(), &out, t.Logf)
+		return strings.Join(strings.Fields(out.String()), ""), err
+	}
+	for _, flags := range [][]string{nil, {"--liars", "0"}} {
+		for from, want := range map[string]string{"1/0": "abcd", "1/1": "bcd", "2/0": "bcd"} {
+			got, err := read(from, false, flags...)
+			require.NoError(t, err)
+			require.Equal(t, want, got)
+		}
+		for _, from := range []string{"2/1", "3/0", "900/1"} {
+			got, err := read(from, true, flags...)
+			require.ErrorContains(t, err, `continue with "--from 2/0 --cluster `)
+			require.ErrorContains(t, err, `otherwise with "--from `+from+" --cluster ")
+			require.ErrorContains(t, err, name)
+			require.Empty(t, got)
+		}
+		got, err := read("3/0", false, append(flags, "--cluster", name)...)
+		require.NoError(t, err)
+		require.Equal(t, "cd", got)
+	}
+}
