@@ -29,16 +29,19 @@ type abandonKey struct{}
 // The process then stops searching its history for messages that were sent again. A server should pass the
 // context of its request so.
 func Abandonable(ctx context.Context) context.Context {
-	return context.WithValue(ctx, abandonKey{}, ctx.Done())
+	return context.WithValue(ctx, abandonKey{}, ctx)
 }
 
-// goneOf returns the channel that is closed once the caller of a submission has left, or nil.
-func goneOf(ctx context.Context, blocking bool) <-chan struct{} {
+// goneOf returns what reports that the caller of a submission has left, or nil if it never leaves.
+func goneOf(ctx context.Context, blocking bool) func() bool {
+	awaited, _ := ctx.Value(abandonKey{}).(context.Context)
 	if blocking {
-		return ctx.Done()
+		awaited = ctx
 	}
-	gone, _ := ctx.Value(abandonKey{}).(<-chan struct{})
-	return gone
+	if awaited == nil {
+		return nil
+	}
+	return func() bool { return awaited.Err() != nil }
 }
 
 // yieldRoom takes the room of a submission of which the broadcast holds no message. A lookup needs only

@@ -25,8 +25,7 @@ type submission struct {
 	many     tob.Done    // Gets the outcomes of messages that were submitted together. Nil otherwise.
 	first    int         // The index of the first message, for many.
 	ended    tob.Done    // The method end. It is made a value once, to save allocations.
-	// gone is closed once nobody awaits the outcomes. It may be nil.
-	gone <-chan struct{}
+	gone     func() bool // Reports whether nobody awaits the outcomes any more. It may be nil.
 	proof
 }
 
@@ -71,7 +70,7 @@ func (s *submission) begin() {
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
 func (s *submission) end(i, count int, o tob.Outcome) {
 	switch {
-	case wait.Closed(s.gone): // The lookup has ended too, so the outcome may say too little.
+	case s.gone != nil && s.gone(): // The lookup has ended too, so the outcome may say too little.
 	case s.many != nil:
 		s.many(s.first+i, count, o)
 	default:

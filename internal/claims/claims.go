@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 
-	"paxon/internal/wait"
 	"paxon/register"
 	"paxon/tob"
 	"paxon/tob/frame"
@@ -124,16 +123,16 @@ type Call struct {
 	client tob.Client
 	first  uint64            // The sequence of the message with index 0.
 	begun  register.Instance // All instances below were decided before the call.
-	gone   <-chan struct{}
+	gone   func() bool
 	done   tob.Done
 }
 
 // Call begins a call whose first message has a sequence. Done gets the outcome of each message, once it is
 // judged. The outcomes of one client keep their order.
 //
-// Gone is closed once the caller has left, and may be nil. From then on, the history is not searched for the
-// call, and its retries end as tob.Forgotten.
-func (cs *Claims) Call(c tob.Client, sequence uint64, gone <-chan struct{}, done tob.Done) *Call {
+// Gone reports whether the caller has left. From then on, the history is not searched for the call, and its
+// retries end as tob.Forgotten. Gone may be nil, and must be safe for concurrent use.
+func (cs *Claims) Call(c tob.Client, sequence uint64, gone func() bool, done tob.Done) *Call {
 	return &Call{cs, c, sequence, cs.host.Next(), gone, done}
 }
 
@@ -146,7 +145,7 @@ func (c *Call) Claim(index int, payload []byte) tob.Done {
 }
 
 // Single is Call and Claim for a message that comes alone. Its result is the done for TOB.BroadcastAs.
-func (cs *Claims) Single(m tob.Broadcast, gone <-chan struct{}, done tob.Done) func(tob.Outcome) {
+func (cs *Claims) Single(m tob.Broadcast, gone func() bool, done tob.Done) func(tob.Outcome) {
 	end := cs.Call(m.Client, m.Sequence, gone, done).Claim(0, m.Payload)
 	return func(o tob.Outcome) { end(0, 1, o) }
 }
@@ -175,7 +174,7 @@ func (c *claim) compare(delivered digest, at tob.Position) {
 // forget closes a claim that cannot be compared.
 func (c *claim) forget() { c.open, c.outcome = false, tob.Outcome{Status: tob.Forgotten} }
 
-func (c *claim) abandoned() bool { return wait.Closed(c.call.gone) }
+func (c *claim) abandoned() bool { return c.call.gone != nil && c.call.gone() }
 
 func (c *claim) tell() { c.call.done(c.index, 1, c.outcome) }
 

@@ -25,7 +25,7 @@ type process struct {
 	read    int // Bytes.
 	remote  bool
 	window  register.Instance // How many batches a read returns.
-	gone    chan struct{}     // Of the next calls.
+	gone    func() bool       // Of the next calls.
 	onRead  func()
 }
 
@@ -288,16 +288,12 @@ func TestARepeatedStreamReadsEachBatchOnce(t *testing.T) {
 func TestALookupEndsWithItsCaller(t *testing.T) {
 	p, rows, _ := slowSender(3, 5000)
 	p.window = 2
-	gone, reads := make(chan struct{}), 0
-	p.gone = gone
+	reads := 0
+	p.onRead = func() { reads++ }
+	p.gone = func() bool { return reads >= 10 }
 	var left []tob.Status
 	for _, m := range rows[1:] {
 		p.repeat(m.Client, m.Sequence, nil, func(o tob.Outcome) { left = append(left, o.Status) })
-	}
-	p.onRead = func() {
-		if reads++; reads == 10 {
-			close(gone)
-		}
 	}
 	p.finish()
 	require.Equal(t, 10, reads)

@@ -12,5 +12,5 @@
 // The claim ends as tob.Forgotten if none of them has the message. Nothing here is stored or sent.
 //
 // A process without a history sees no delivered payload. A claim ends as tob.Forgotten there if the process
-// knows that its sequence was used before the call, unless it repeats the client's last claim at that process.
+// knows that its sequence was used before the call, unless it repeats the client's last claim there.
 package claims

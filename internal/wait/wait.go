@@ -16,13 +16,3 @@ func For(ctx context.Context, d time.Duration) error {
 		return Cause(ctx)
 	}
 }
-
-// Closed reports whether a channel is closed, such as that of a context. A nil channel never is.
-func Closed(done <-chan struct{}) bool {
-	select {
-	case <-done:
-		return true
-	default:
-		return false
-	}
-}
