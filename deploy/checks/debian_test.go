@@ -88,10 +88,12 @@ func runningWith(t *testing.T, variable string) string {
 	return strconv.Itoa(cat.Process.Pid)
 }
 
-func TestAnUpgradeHoldsBackOnlyAProcessWithAnOpenPort(t *testing.T) {
+func TestAnUpgradeHoldsBackOnlyAProcessThatWouldNotStart(t *testing.T) {
 	const word = "PAXON_TRUSTED_NETWORK="
 	const open = "no credential, so any machine that reaches"
 	require.Contains(t, read(t, "../../internal/exposure/port.go"), open)
+	const unmounted = "that is not mounted"
+	require.Contains(t, read(t, "../../node/unmounted.go"), unmounted)
 	mocks := t.TempDir()
 	for name, script := range map[string]string{
 		"systemctl": `case "$*" in
@@ -101,20 +103,20 @@ func TestAnUpgradeHoldsBackOnlyAProcessWithAnOpenPort(t *testing.T) {
 			esac`,
 		"runuser": `shift 3; exec "$@"`,
 		"paxon": `[ "$PAXON_TRUSTED_NETWORK" = links ] && exit
-			case "$*" in *kv.yaml) echo "$REFUSAL";; *) echo "$OPEN";; esac >&2
+			case "$*" in *kv.yaml) echo "$REFUSAL";; *) echo "$HELD";; esac >&2
 			exit 2`,
 		"deb-systemd-invoke": `echo "$@" >> invoked`,
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(mocks, name), []byte("#!/bin/sh\n"+script), 0o700))
 	}
 	t.Setenv("PATH", mocks+":"+os.Getenv("PATH"))
-	t.Setenv("OPEN", open)
-	for name, c := range map[string]struct{ process, unit, file, refusal string }{
-		"in the unit":     {process: word + "clients", unit: "A=b " + word + "links"},
-		"beside a space":  {unit: `"NO_PROXY=a, \"b" ` + word + `links "B=c ` + word + `clients"`},
-		"in a file":       {unit: word + "clients", file: "# A comment.\n " + word + `"links"`},
-		"in the process":  {process: word + "links"},
-		"another mistake": {refusal: "joining: missing"},
+	for name, c := range map[string]struct{ process, unit, file, refusal, held string }{
+		"in the unit":      {process: word + "clients", unit: "A=b " + word + "links"},
+		"beside a space":   {unit: `"NO_PROXY=a, \"b" ` + word + `links "B=c ` + word + `clients"`},
+		"in a file":        {unit: word + "clients", file: "# A comment.\n " + word + `"links"`},
+		"in the process":   {process: word + "links"},
+		"another mistake":  {refusal: "joining: missing"},
+		"a missing volume": {unit: word + "links", held: unmounted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()
@@ -122,6 +124,7 @@ func TestAnUpgradeHoldsBackOnlyAProcessWithAnOpenPort(t *testing.T) {
 			require.NoError(t, os.WriteFile(root+"/the file", []byte(c.file), 0o600))
 			t.Setenv("PID", runningWith(t, cmp.Or(c.process, "A=b")))
 			t.Setenv("UNIT", c.unit)
+			t.Setenv("HELD", cmp.Or(c.held, open))
 			t.Setenv("REFUSAL", cmp.Or(c.refusal, open))
 			maintain(t, root, "postinst", "configure", "0.1.0")
 			require.Equal(t, "try-restart paxon-kv.service\n", read(t, root+"/invoked"))
