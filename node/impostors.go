@@ -14,8 +14,8 @@ import (
 // of its instances is counted here. The configuration that makes a newcomer a member names its directory,
 // because the leader has heard the newcomer. So all votes of such a member come from one directory.
 //
-// The charter names the directories of the founders. But an auxiliary may vote before anything names its
-// directory, because no leader waits for it. docs/grades.md states that limit.
+// The charter names the directories of the founders. The configuration that adds an auxiliary names its
+// directory too: see findAuxiliary.
 
 // checkHome returns a *strangerError if a configuration names another directory of a process.
 func (n *Node) checkHome(c *tob.Configuration, p process.ID, directory string) error {

@@ -15,8 +15,9 @@ import (
 
 // roster makes the links follow the configurations.
 type roster struct {
-	configurations *tob.Configurations   // It belongs to the event loop, as book does.
+	configurations *tob.Configurations   // It belongs to the event loop, as the maps do.
 	book           map[process.ID]string // The address of each peer of the links.
+	sought         map[process.ID]string // The address of each new auxiliary that an edit waits for.
 
 	latest atomic.Pointer[tob.Configuration]
 	// changed fires when latest has a new number.
@@ -46,6 +47,7 @@ func (n *Node) newRoster() {
 	r := &n.roster
 	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
 	r.book = n.config.corrected()
+	r.sought = map[process.ID]string{}
 	r.latest.Store(new(r.configurations.Latest()))
 	r.configurations.Subscribe(n.configured)
 }

@@ -67,6 +67,24 @@ func (t *TOB) keepsAcceptors(next Configuration) bool {
 	return slices.Equal(assisting(next), assisting(latest))
 }
 
+// nameAuxiliaries writes the directory of each new auxiliary into the homes of a configuration, and reports
+// whether all are known. An auxiliary votes at once, so no later configuration could name its directory in
+// time. A process that has never met it would then count its votes from an emptied directory.
+func (t *TOB) nameAuxiliaries(next Configuration) (named bool) {
+	if t.Editing.Find == nil {
+		return true
+	}
+	added := ids.Without(next.Auxiliaries, t.Configurations.Latest().Auxiliaries)
+	named = true
+	for i, h := range next.Homes {
+		if slices.Contains(added, h.Process) {
+			next.Homes[i].Directory = t.Editing.Find(h.Process, h.Address)
+			named = named && next.Homes[i].Directory != ""
+		}
+	}
+	return named
+}
+
 // assists reports whether a process has the number of an auxiliary.
 func (t *TOB) assists(p process.ID) bool { return t.auxiliary != nil && t.auxiliary(p) }
 

@@ -47,8 +47,7 @@ const (
 	oneMachine   = "its members are fixed, and all share the memory of one machine, whose restart ends " +
 		"the cluster"
 
-	unmetAuxiliary = "if its directory is emptied, a process that has never met it still counts its votes"
-	oneDisk        = "while a failed member is out of the quorums, a decision may be on a single disk"
+	oneDisk = "while a failed member is out of the quorums, a decision may be on a single disk"
 )
 
 // graded gives several names one grade.
@@ -90,8 +89,6 @@ func FeatureGrades() []Graded {
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts",
 			"the units for systemd", "shared disks on ext4"),
-		graded(Experimental, unmetAuxiliary,
-			"an auxiliary of cheap that was added before the leader had met it"),
 		graded(Experimental, "only one test has run them, on NFS 4.2 of one kernel", "shared disks on NFS"),
 		graded(Experimental, "no test has run them", "shared disks on other file systems"),
 		graded(Experimental, "neither the model checker nor paxon torture runs them",

@@ -40,5 +40,5 @@
 //
 // The configuration that makes a newcomer a member names its directory. A process knows a configuration
 // before it counts a quorum of it. So a newcomer that has lost its directory counts for no quorum. The host
-// protects founders by their charter. Auxiliaries lack that protection: see docs/grades.md.
+// protects founders by their charter. The configuration that adds an auxiliary names its directory.
 package members
