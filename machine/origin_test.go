@@ -157,29 +157,74 @@ func TestFoundersThatHaveServedTogetherAreNotParted(t *testing.T) {
 	})
 }
 
-// With summer each founder decides alone, so it needs no handshake to serve.
-func TestSharedDisksRefuseAFounderOfAnotherBackup(t *testing.T) {
-	right, wrong := backupOf(t, "test", 10), backupOf(t, "test", 99)
-	for _, name := range []string{"free", inventedName} {
-		shared := []string{t.TempDir(), t.TempDir(), t.TempDir()}
-		require.NoError(t, disks.Format(name, shared))
-		start := func(p process.ID, file []byte) error {
-			c := alone(t)
-			c.Node.Cluster, c.Node.Process, c.Node.Variant, c.Node.Disks = name, p, "summer", shared
-			addresses, err := ports.Free(2)
-			require.NoError(t, err)
-			c.Node.Peers = map[process.ID]string{1: addresses[0], 2: addresses[1]}
-			c.Node.Storage.FS = vfs.NewMem()
-			require.NoError(t, machine.Begin(c, bytes.NewReader(file)))
-			r, err := machine.Open(c, newCounter())
-			if err != nil {
-				return err
-			}
-			return r.Close()
+// sharing returns the configuration of a founder on new shared disks, or on new segments.
+func sharing(t *testing.T, name string, inMemory bool) func(p process.ID) machine.Config {
+	t.Helper()
+	shared := []string{t.TempDir(), t.TempDir(), t.TempDir()}
+	configure := func(p process.ID) machine.Config {
+		c := alone(t)
+		c.Node.Cluster, c.Node.Process, c.Node.Variant = name, p, "summer"
+		addresses, err := ports.Free(2)
+		require.NoError(t, err)
+		c.Node.Peers = map[process.ID]string{1: addresses[0], 2: addresses[1]}
+		c.Node.Storage.FS = vfs.NewMem()
+		c.Node.Limits = node.Limits{PayloadBytes: 64 << 10, BatchBytes: 64 << 10}
+		if c.Node.Disks = shared; inMemory {
+			c.Node.Disks, c.Node.Memory = nil, shared[0]
 		}
-		require.NoError(t, start(1, right))
-		require.NoError(t, os.RemoveAll(shared[0]))
-		require.ErrorContains(t, start(2, wrong), "the same file")
-		require.NoError(t, start(2, right))
+		return c
 	}
+	if inMemory {
+		_, err := configure(1).Node.FormatMemory(1, 1<<20)
+		require.NoError(t, err)
+	} else {
+		require.NoError(t, disks.Format(name, shared))
+	}
+	return configure
+}
+
+// found starts and stops a founder. With a nil file, it skips Begin.
+func found(t *testing.T, c machine.Config, file []byte) error {
+	t.Helper()
+	if file != nil {
+		require.NoError(t, machine.Begin(c, bytes.NewReader(file)))
+	}
+	r, err := machine.Open(c, newCounter())
+	if err != nil {
+		return err
+	}
+	return r.Close()
+}
+
+// With summer each founder decides alone, so it needs no handshake to serve.
+func TestWhatIsSharedRefusesAFounderOfAnotherBackup(t *testing.T) {
+	one, other := backupOf(t, "test", 10), backupOf(t, "test", 99)
+	for what, x := range map[string]struct {
+		name         string
+		right, wrong []byte
+	}{
+		"another backup":            {"free", one, other},
+		"one under a restored name": {inventedName, one, other},
+		"no backup":                 {"free", one, nil},
+		"the only backup":           {"free", nil, one},
+	} {
+		for _, inMemory := range []bool{false, true} {
+			t.Run(fmt.Sprint(what, ", in memory: ", inMemory), func(t *testing.T) {
+				founder := sharing(t, x.name, inMemory)
+				first := founder(1)
+				require.NoError(t, found(t, first, x.right))
+				if !inMemory {
+					require.NoError(t, os.RemoveAll(first.Node.Disks[0]))
+				}
+				require.ErrorContains(t, found(t, founder(2), x.wrong), "the same file")
+				require.NoError(t, found(t, founder(2), x.right))
+			})
+		}
+	}
+}
+
+func TestAFounderThatItsNameRefusesClaimsNothing(t *testing.T) {
+	founder := sharing(t, inventedName, false)
+	require.ErrorContains(t, found(t, founder(1), nil), "is not restored")
+	require.NoError(t, found(t, founder(1), backupOf(t, "test", 10)))
 }

@@ -38,17 +38,56 @@ func (m *segments) open(*wire.Codec) (err error) {
 	if err := n.config.fitsMemory(m.set.Layout().Size); err != nil {
 		return err
 	}
-	err = n.storage.Share(m.set.Name())
+	if err := m.checkFirstUse(); err != nil {
+		return err
+	}
+	if err := m.share(); err != nil {
+		return err
+	}
+	m.set.Enter(n.id) // Only now, or a crash could leave a directory that checkFirstUse refuses.
+	for _, s := range m.set.Status() {
+		if s.Err != nil {
+			n.log.WithError(s.Err).Error("a segment is lost; a majority is left, so the process goes on")
+		}
+	}
+	return nil
+}
+
+// checkFirstUse judges a directory that has not used any segments. Its process could decide without a peer,
+// so no greeting can do that.
+func (m *segments) checkFirstUse() error {
+	n := m.node
+	if used, err := n.storage.Shares(); used || err != nil {
+		return err
+	}
+	if m.set.Entered(n.id) {
+		return n.config.usedShare()
+	}
+	own, err := n.config.originToClaim()
+	if err != nil || own.Backup == "" || m.set.Claim(own.Backup) {
+		return err
+	}
+	return fmt.Errorf("node: %v has begun on the backup %q, the segments in %s on another: expected "+
+		"machine.Begin with the same file at all founders: empty %s and call it with that file, or restore "+
+		"the whole cluster again on new segments", n.id, own.Backup, n.config.Memory, n.config.Dir)
+}
+
+// usedShare is the error for a new directory whose number has used the segments. Its process would give its
+// clients the names of earlier ones, and take their messages for delivered.
+func (c Config) usedShare() error {
+	return fmt.Errorf("node: the directory %s is new, but %v has used the segments in %s before: %s; "+
+		"a new or restored cluster needs new segments",
+		c.Dir, c.Process, c.Memory, restore("leave it down: the others go on without it"))
+}
+
+// share binds the directory to the segments.
+func (m *segments) share() error {
+	err := m.node.storage.Share(m.set.Name())
 	if other, is := errors.AsType[*storage.AgreedError](err); is {
 		return &ConfigError{
 			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,
 			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all "+
 				"promises: restore a backup into a new cluster", other.Found, other.Dir),
-		}
-	}
-	for _, s := range m.set.Status() {
-		if s.Err != nil {
-			n.log.WithError(s.Err).Error("a segment is lost; a majority is left, so the process goes on")
 		}
 	}
 	return err

@@ -1,12 +1,14 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"sort"
 
 	"paxon/internal/dirs"
 	"paxon/node/memory"
 	"paxon/node/rows"
+	"paxon/node/storage"
 	"paxon/seasons"
 	"paxon/seasons/slots"
 )
@@ -110,7 +112,11 @@ func (c Config) CheckMemory() error {
 	if err != nil {
 		return AtKey("memory", err)
 	}
-	return c.fitsMemory(layout.Size)
+	used, err := memory.Entered(c.memory())
+	if used && storage.Unstarted(c.Dir, c.Storage) {
+		err = c.usedShare()
+	}
+	return cmp.Or(AtKey("memory", err), c.fitsMemory(layout.Size))
 }
 
 func (c Config) memory() memory.Config {

@@ -16,6 +16,9 @@ import (
 // claimName is the folder on a shared disk with the origin of its first founder.
 const claimName = "origin"
 
+// None is what a founder claims whose state machine has begun on no backup.
+const None = "none"
+
 // Claim durably gives a shared disk the origin of a founder, unless it has one. It returns the origin of the
 // disk. Of several founders only one succeeds, because no rename replaces a folder that holds a file.
 func (f File) Claim(disk string, p process.ID) (File, error) {

@@ -10,7 +10,7 @@
 //
 //	Implements   process.Memory, by NewCard
 //	Uses         mmap; no goroutine
-//	Requests     Format, FormatFor, Open, Close; Read, Write, Revoke, Poll
+//	Requests     Format, FormatFor, Open, Enter, Claim, Close; Read, Write, Revoke, Poll
 //	Indications  done of each operation, in Poll
 //
 // The directory has these files:
@@ -20,7 +20,7 @@
 //	format.lock  is locked during Format
 //
 // The first line of a header is JSON: the format, the Layout, the number of the segment, and a random name
-// of the set. The last 64 bytes of the header begin with the permission.
+// of the set. The last 64 bytes of the header have the permission, and the words of Enter and Claim.
 //
 // Assumptions: processes crash, and the machine does not. Segments are never fsynced, so Open refuses those
 // from before the last boot. No program shortens a segment: a process that touches the lost part gets SIGBUS.

@@ -101,6 +101,12 @@ func (s *Storage) Share(disks string) error {
 	return s.compare(f, fact{agreedDisks, disks})
 }
 
+// Shares reports whether Share has added a set to the directory.
+func (s *Storage) Shares() (bool, error) {
+	f, err := s.readAgreed()
+	return f.Agreed[agreedDisks] != "", err
+}
+
 // preordered is the value of agreedOrder for Preorder.
 const preordered = "preordered"
 
