@@ -14,7 +14,7 @@ import (
 // forcedLog is the methods of storage.Storage that the store uses.
 type forcedLog interface {
 	PutValue(space byte, key uint64, head, value, tail []byte)
-	AmendValue(space byte, key uint64, head, value, tail []byte)
+	Amend(space byte, key uint64, head, tail []byte)
 	Forget(space byte, below uint64)
 	StoredValues(space byte, yield func(key uint64, rec, value []byte) bool)
 	Force(done func(error))
@@ -98,7 +98,7 @@ func (s *store) Put(space process.Space, key uint64, record process.Record, done
 	head, tail := b[:cut], b[cut:]
 	ofRegister := byte(space) == storage.BatchSpace
 	if ofRegister && s.values.hasLong(key, value) {
-		s.log.AmendValue(byte(space), key, head, value, tail)
+		s.log.Amend(byte(space), key, head, tail)
 	} else {
 		s.log.PutValue(byte(space), key, head, value, tail)
 		s.put += len(value)

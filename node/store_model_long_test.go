@@ -11,7 +11,7 @@ import (
 // losingAmendments is a planted bug: the short record is lost.
 type losingAmendments struct{ forcedLog }
 
-func (losingAmendments) AmendValue(byte, uint64, []byte, []byte, []byte) {}
+func (losingAmendments) Amend(byte, uint64, []byte, []byte) {}
 
 func TestTheMapNoticesALostAmendment(t *testing.T) {
 	err := compareWithMap(t, 1, 3, func(log forcedLog) forcedLog { return losingAmendments{log} })

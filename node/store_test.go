@@ -35,7 +35,7 @@ func (d *disk) PutValue(space byte, _ uint64, head, value, tail []byte) {
 	d.stored[space] = slices.Concat(head, value, tail)
 }
 
-func (d *disk) AmendValue(byte, uint64, []byte, []byte, []byte) { d.puts++ }
+func (d *disk) Amend(byte, uint64, []byte, []byte) { d.puts++ }
 
 func (d *disk) ForceNow() (bool, error) {
 	if d.now {

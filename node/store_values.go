@@ -9,7 +9,7 @@ import (
 )
 
 // longValue is the length from which a value is written only once. An fsync writes a page of this size
-// anyway. So a cluster with shorter batches loses little, and its directories keep their format.
+// anyway. So a cluster with shorter batches loses little.
 const longValue = 4 << 10
 
 // loggedValues knows, by instance, the value of the newest record that a register has put. Neither an

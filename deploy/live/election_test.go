@@ -4,12 +4,11 @@ package live
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"os/exec"
 	"slices"
-
-	"paxon/node/storage"
 )
 
 // Each start is an election. The new leader reads and writes all instances since its last checkpoint again.
@@ -17,14 +16,12 @@ import (
 const (
 	// openValues is how many long messages an election finds at least. Together they stay below a checkpoint.
 	openValues = 4
-	// electionChanges is about how many writes and flushes lead from the new format to the election's end.
+	// electionChanges is about how many writes and flushes lead from the first amendment to the election's end.
 	electionChanges = 20
 )
 
 var (
 	longSizes = []int{64 << 10, 100_000, 300_000}
-	// amendedFormat is in identity.json from the first amendment on.
-	amendedFormat = fmt.Appendf(nil, `"format": %d`, storage.AmendedVersion)
 
 	errNoAmendment = errors.New("an election with long values has written no amendment")
 )
@@ -41,22 +38,38 @@ func (b *bench) elections(content sectors) error {
 		fate{cut: never, amended: true})
 }
 
-// writesAmendedFormat reports whether the new identity.json is on its way to a disk.
-func writesAmendedFormat(d *disk) bool {
-	return slices.ContainsFunc(d.writes, func(w sectorWrite) bool {
-		return bytes.Contains(w.data, amendedFormat)
-	})
+// hasAmendment reports whether some bytes have the beginning of a register's amendment in a young log. That
+// is the kind 5 and the space 0, a small instance, a small segment with an offset in it, and the length of a
+// short head: see node/storage/entry.go.
+func hasAmendment(b []byte) bool {
+	for found := true; found; {
+		if _, b, found = bytes.Cut(b, []byte{5, 0}); len(b) < 21 {
+			return false
+		}
+		instance, segment := binary.LittleEndian.Uint64(b), uint64(binary.LittleEndian.Uint32(b[8:]))
+		offset, head := binary.LittleEndian.Uint64(b[12:]), uint64(b[20])
+		within := func(n, limit uint64) bool { return 0 < n && n < limit }
+		if within(instance, 1<<12) && within(segment, 1<<6) && within(offset, 1<<27) && within(head, 1<<6) {
+			return true
+		}
+	}
+	return false
 }
 
-// checkAmended reads the format of a running process. Another program must open the file: see drive.
+// writesAmendment reports whether an amendment is on its way to a disk.
+func writesAmendment(d *disk) bool {
+	return slices.ContainsFunc(d.writes, func(w sectorWrite) bool { return hasAmendment(w.data) })
+}
+
+// checkAmended reads the log of a running process. Another program must open the files: see drive.
 func (b *bench) checkAmended(pid int) error {
-	path := fmt.Sprintf("/proc/%d/root%s/data/identity.json", pid, b.dir)
-	identity, err := exec.CommandContext(b.t.Context(), "cat", path).CombinedOutput()
+	dir := fmt.Sprintf("/proc/%d/root%s/data/log", pid, b.dir)
+	log, err := exec.CommandContext(b.t.Context(), "sh", "-c", `cat "$0"/*.seg`, dir).Output()
 	if err != nil {
-		return fmt.Errorf("cat: %w: %s", err, identity)
+		return fmt.Errorf("cat: %w", err)
 	}
-	if !bytes.Contains(identity, amendedFormat) {
-		return fmt.Errorf("%w: identity.json is %s, expected %s", errNoAmendment, identity, amendedFormat)
+	if !hasAmendment(log) {
+		return errNoAmendment
 	}
 	return nil
 }

@@ -135,7 +135,7 @@ type moment int
 const (
 	never      moment = iota
 	inStart           // The machine starts.
-	inElection        // The process gives its directory the format for amendments.
+	inElection        // The process writes an amendment.
 	inService         // The deliveries are checked.
 )
 
@@ -212,7 +212,7 @@ func (b *bench) life(content sectors, f fate) (left sectors, err error) {
 		b.drive.after(f.changes, cutPower)
 	}
 	if f.cut == inElection {
-		b.drive.afterSign(writesAmendedFormat, f.changes, cutPower)
+		b.drive.afterSign(writesAmendment, f.changes, cutPower)
 	}
 	err = b.check(alive, messages)
 	started := err == nil

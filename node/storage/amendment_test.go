@@ -1,13 +1,9 @@
 package storage
 
 import (
-	"strings"
-	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
-	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 )
 
@@ -40,81 +36,39 @@ func nextSegment(t *testing.T, s *Storage) *segment {
 	return closed
 }
 
-func TestTheFirstAmendmentRaisesTheFormat(t *testing.T) {
+func TestAnAmendmentOutlastsARestart(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)
 	s.PutValue(BatchSpace, 1, []byte("("), []byte("value"), []byte(")"))
 	forced(t, s)
-	require.Equal(t, FormatVersion, formatOf(t, fs))
 	s.Amend(BatchSpace, 1, []byte("[["), []byte("]]]"))
 	require.Equal(t, []string{"0/1=[[value]]]"}, afterRestart(t, s, fs))
-	require.Equal(t, AmendedVersion, formatOf(t, fs))
-}
-
-// openWithFixedIdentity opens a storage whose identity.json then cannot be replaced.
-func openWithFixedIdentity(t *testing.T, fs vfs.FS, why error) *Storage {
-	t.Helper()
-	var armed atomic.Bool
-	defer armed.Store(true)
-	return openTest(t, errorfs.Wrap(fs, errorfs.InjectorFunc(func(op errorfs.Op) error {
-		if armed.Load() && strings.Contains(op.Path, identityName) {
-			return why
-		}
-		return nil
-	})))
-}
-
-func TestNoAmendmentIsWrittenBeforeItsFormat(t *testing.T) {
-	fs := vfs.NewMem()
-	s := openWithFixedIdentity(t, fs, syscall.EIO)
-	s.Put(BatchSpace, 1, []byte("value"))
-	forced(t, s)
-	s.Amend(BatchSpace, 1, []byte("head"), nil)
-	require.ErrorIs(t, forceErr(s), syscall.EIO)
-	require.Equal(t, []string{"0/1=value"}, afterRestart(t, s, fs))
-}
-
-func TestAFullDiskTakesTheWholeRecordInTheOldFormat(t *testing.T) {
-	for _, full := range []error{syscall.ENOSPC, syscall.EDQUOT} {
-		t.Run(full.Error(), func(t *testing.T) {
-			fs := vfs.NewMem()
-			s := openWithFixedIdentity(t, fs, full)
-			s.PutValue(BatchSpace, 1, []byte("("), []byte("value"), []byte(")"))
-			s.Amend(BatchSpace, 1, []byte("<"), nil)
-			s.Amend(BatchSpace, 1, []byte("[["), []byte("]]"))
-			forced(t, s)
-			require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
-			require.Equal(t, []string{"0/1=[[value]]"}, afterRestart(t, s, fs))
-			require.Equal(t, FormatVersion, formatOf(t, fs))
-		})
-	}
 }
 
 func TestAnAmendmentNeedsOnlyTheOpenSegment(t *testing.T) {
-	for name, inItsPlace := range map[string]func(fs vfs.FS) error{
-		"nothing":         func(vfs.FS) error { return nil },
-		"an empty folder": func(fs vfs.FS) error { return fs.MkdirAll(testDir, 0o700) },
-	} {
-		t.Run(name, func(t *testing.T) {
-			fs := vfs.NewMem()
-			s := openTest(t, fs)
-			value := []byte("value")
-			s.Put(BatchSpace, 1, value)
-			forced(t, s)
-			require.NoError(t, fs.Rename(testDir, "away"))
-			require.NoError(t, inItsPlace(fs))
+	fs := vfs.NewMem()
+	s := openTest(t, fs)
+	s.Put(BatchSpace, 1, []byte("value"))
+	forced(t, s)
+	require.NoError(t, fs.Rename(testDir, "away"))
+	s.Amend(BatchSpace, 1, []byte("["), []byte("]"))
+	forced(t, s)
+	require.NoError(t, fs.Rename("away", testDir))
+	require.Equal(t, []string{"0/1=[value]"}, afterRestart(t, s, fs))
+}
 
-			s.AmendValue(BatchSpace, 1, []byte("["), value, []byte("]"))
-			require.Equal(t, len("[]"), s.Backlog())
-			forced(t, s)
-			require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
-
-			require.NoError(t, fs.RemoveAll(testDir))
-			require.NoError(t, fs.Rename("away", testDir))
-			require.Equal(t, []string{"0/1=[value]"}, afterRestart(t, s, fs))
-			require.Equal(t, FormatVersion, formatOf(t, fs))
-		})
-	}
+// A build that cannot read the records must not lock out the one that wrote them.
+func TestOnlyStampRaisesTheFormat(t *testing.T) {
+	fs := vfs.NewMem()
+	s := openTest(t, fs)
+	require.Equal(t, 4, formatOf(t, fs))
+	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = FormatVersion }))
+	require.NoError(t, s.Close())
+	s = openTest(t, fs)
+	require.Equal(t, 2, formatOf(t, fs))
+	require.NoError(t, s.Stamp())
+	require.NoError(t, s.Close())
+	require.Equal(t, 4, formatOf(t, fs))
 }
 
 func TestALaterFormatIsRefused(t *testing.T) {

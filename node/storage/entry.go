@@ -47,8 +47,7 @@ type entry struct {
 	head        []byte
 	value       []byte
 	tail        []byte
-	base        place   // Of an amendment: where its put is.
-	kept        *[]byte // Of an amendment: the value of that put, or nil. A pointer keeps all entries small.
+	base        place // Of an amendment: where its put is.
 }
 
 // bytes returns the length of the entry's record.

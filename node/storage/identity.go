@@ -3,7 +3,6 @@ package storage
 import (
 	"cmp"
 	"fmt"
-	"io/fs"
 	"strconv"
 	"sync"
 
@@ -12,14 +11,12 @@ import (
 	"paxon/process"
 )
 
-// The formats of a directory. This build opens all of them. Each includes those before it.
+// The formats of a directory. This build opens all of them. Each includes those before it: with 3 the log may
+// have amendments, and with 4 the history may need the second rule for a full table of clients.
 const (
-	// FormatVersion is the format of a new directory, and of the header of each segment.
+	// FormatVersion is the first format, and that of the header of each segment.
 	FormatVersion = 2
-	// AmendedVersion is the format of a directory whose log may have amendments: see Storage.Amend.
-	AmendedVersion = 3
-	// MarkedVersion is the format of a directory whose history may need the second rule for a full table of
-	// clients: see Storage.Stamp.
+	// MarkedVersion is the format of a new directory. Storage.Stamp gives it to an older one.
 	MarkedVersion = 4
 )
 
@@ -128,29 +125,6 @@ func (i *identity) change(by func(*identityFile)) error {
 	}
 	i.file = f
 	return nil
-}
-
-// has reports whether the directory has a format, or a later one.
-func (i *identity) has(format int) bool {
-	i.mu.Lock()
-	defer i.mu.Unlock()
-	return i.file.Format >= format
-}
-
-// raiseFormat makes the builds that lack a format refuse the directory. It writes no identity.json into
-// whatever has taken the place of the directory: the log would have what its own directory does not announce.
-func (s *Storage) raiseFormat(format int) error {
-	if s.identity.has(format) {
-		return nil
-	}
-	found, err := s.Locate()
-	if err != nil {
-		return err
-	}
-	if found.Missing != "" {
-		return fmt.Errorf("%s: %w", found.Missing, fs.ErrNotExist)
-	}
-	return s.identity.change(func(f *identityFile) { f.Format = max(f.Format, format) })
 }
 
 // Stamp gives the directory the format MarkedVersion, and writes down the format of the records if the

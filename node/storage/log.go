@@ -40,8 +40,6 @@ type forcedLog struct {
 	checkpoint bool // The next force is one of these.
 	// noteNow is onDurable, but waits until the watermark is durable. It is nil for a crash-stop process.
 	noteNow func(m watermark) error
-	// allowAmendments returns once the directory has the format AmendedVersion durably.
-	allowAmendments func() error
 
 	file     vfs.File // Of the active segment.
 	w        chunkWriter

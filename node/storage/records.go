@@ -3,7 +3,7 @@ package storage
 // Put replaces the record of a key, in a space below 255. It only buffers, see Backlog: the record is
 // durable after the next Force. Put keeps rec, which must not change any more.
 //
-// One goroutine calls Put, PutValue, Amend, AmendValue, Forget, Force, ForceNow, ForceIfQuick and Stored, the
+// One goroutine calls Put, PutValue, Amend, Forget, Force, ForceNow, ForceIfQuick and Stored, the
 // same as the History's methods. They panic in a crash-stop process, which has no records.
 func (s *Storage) Put(space byte, key uint64, rec []byte) { s.PutValue(space, key, nil, rec, nil) }
 
