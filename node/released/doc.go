@@ -63,9 +63,11 @@
 //	broadcast2             as broadcast
 //	registers2, ordered2   p1 to p3 of that engine, with the keys of store
 //
-// This has a format that follows commit 6e84e804:
+// Commit 563d37ee has written these, with charter.json and format 1 of starts.json:
 //
-//	pledged   p1 to p3 in format 4: the history needs the second rule for a full table of clients
+//	broadcast3             as broadcast
+//	registers3, ordered3   as registers2 and ordered2; p1 has saved its lifetimes
+//	pledged                p1 to p3 in format 4: the history needs the second rule for a full table of clients
 //
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //

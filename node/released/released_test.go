@@ -106,6 +106,7 @@ func TestBroadcast(t *testing.T) {
 	}{
 		"broadcast":  {800, node.Config{Variant: "fall+spring", Options: small()}},
 		"broadcast2": {800, node.Config{Variant: "fall+spring", Options: small()}},
+		"broadcast3": {800, node.Config{Variant: "fall+spring", Options: small()}},
 		"rows":       {800, node.Config{Variant: "fall+spring", Options: small()}},
 		"shared":     {80, node.Config{Variant: "summer"}},
 		"amended":    {11, node.Config{}},

@@ -88,7 +88,9 @@ func requireCollections(t *testing.T, c *redis.Client, user map[string]string) {
 
 // Every key that a released build has stored is there, and can be changed.
 func TestStore(t *testing.T) {
-	for name, engine := range map[string]string{"store": "", "registers2": "", "ordered2": "ordered"} {
+	for name, engine := range map[string]string{
+		"store": "", "registers2": "", "ordered2": "ordered", "registers3": "", "ordered3": "ordered",
+	} {
 		t.Run(name, func(t *testing.T) {
 			dir := released.Unpack(t, name)
 			requireStrings(t, dir, founders(t, dir, engine)...)

@@ -5,36 +5,25 @@ package released_test
 import (
 	"errors"
 	"fmt"
-	"strings"
-	"sync"
-	"sync/atomic"
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/tooling/child"
 	"paxon/tob"
 )
 
-// shortLived is a broadcast whose table of clients is always full, because each token has a new client. It
-// counts the tokens that have expired. A caller sends alone after that, or the earlier rule could starve it.
-func shortLived(expired *atomic.Int64) service {
+// shortLived is a broadcast whose table of clients is soon full, because each token has a new client.
+func shortLived() service {
 	s := broadcasts().with("limits: {clients: 300}")
-	var turn sync.RWMutex
 	s.caller = func(t *testing.T, address string) func(string) (string, bool, error) {
 		t.Helper()
 		c, err := client.New("http://" + address)
 		require.NoError(t, err)
 		t.Cleanup(c.Close)
 		var m tob.Broadcast
-		lock := turn.RLocker()
 		return func(token string) (place string, again bool, err error) {
-			lock.Lock()
-			defer lock.Unlock()
-			lock = turn.RLocker()
 			if string(m.Payload) != token {
 				name, err := c.NewClient(t.Context())
 				if err != nil {
@@ -44,68 +33,51 @@ func shortLived(expired *atomic.Int64) service {
 			}
 			position, err := c.BroadcastAs(t.Context(), m)
 			refusal, refused := errors.AsType[*client.RefusedError](err)
-			if refused && refusal.Status == "expired" {
-				expired.Add(1)
-				lock = &turn
-				return "", false, err
-			}
-			return fmt.Sprint(position), true, err
+			expired := refused && refusal.Status == "expired" // Its process was down for long.
+			return fmt.Sprint(position), !expired, err
 		}
 	}
 	return s
 }
 
-// upgradeFullTable changes the rule for a full table of clients, which only the last upgrade may do.
+// upgradeFullTable lets the table of clients first fill while the cluster has both builds. This build begins
+// the second rule for a full table, and the last release must follow it.
 func upgradeFullTable(t *testing.T, earlier, today string) {
 	t.Helper()
-	var expired atomic.Int64
-	c, l := newSite(t, shortLived(&expired)), newLoad(t)
-	pledged := func(i int) bool { return strings.Contains(c.log(i), "the table of clients is nearly full") }
+	c, l := newSite(t, shortLived()), newLoad(t)
 	for i := range processes {
 		c.configure(i, "")
 		c.start(i, earlier)
+	}
+	c.awaitReady(1)
+	c.stop(1, syscall.SIGTERM)
+	c.start(1, today)
+	for i := range processes {
 		l.add(c, i, callers)
 	}
-	l.progress(c, "all run the earlier build")
-	l.perStep = 20 // The earlier rule lets few clients in.
-	require.Eventually(t, func() bool { return expired.Load() > 0 }, guard, time.Millisecond)
-	l.replace(c, 1, syscall.SIGTERM, today)
+	l.progress(c, "p2 runs this build")
+	l.progress(c, "the table is full")
 	l.replace(c, 0, syscall.SIGKILL, today)
-	l.replace(c, 1, syscall.SIGTERM, earlier)
-	l.replace(c, 2, syscall.SIGTERM, today)
-	for i := range processes {
-		require.False(t, pledged(i), "p%d has pledged beside an earlier build", i+1)
-	}
-
-	l.replace(c, 1, syscall.SIGTERM, today)
-	for i := range processes {
-		require.Eventually(t, func() bool { return pledged(i) }, guard, time.Millisecond)
-	}
-	l.progress(c, "all have pledged")
-	c.stop(2, syscall.SIGKILL)
-	back := child.Command(t.Context(), c.dir, earlier, "node", "--config", c.file(2, ".yaml"))
-	out, err := back.CombinedOutput()
-	require.Error(t, err)
-	require.Contains(t, string(out), "format 4")
-	c.start(2, today)
-	l.progress(c, "p3 runs this build again")
+	l.replace(c, 1, syscall.SIGKILL, earlier) // It replays the history.
 	l.end(c)
+	for i := range processes {
+		c.beginTogether(i)
+	}
+}
 
-	c.configure(3, fmt.Sprintf("joinAs: %q\njoining: {via: ['http://%s']}\n", c.links[3], c.clients[0]))
-	c.start(3, earlier)
-	refused := func() bool { return strings.Contains(c.log(3), `lacks the feature \"full-table\"`) }
-	require.Eventually(t, refused, guard, time.Millisecond, "a newcomer of the earlier build must stay out")
-
-	sender, err := client.New("http://" + c.clients[0])
-	require.NoError(t, err)
+// beginTogether names several clients at a process before any of them sends. None may expire.
+func (c *site) beginTogether(i int) {
+	sender, err := client.New("http://" + c.clients[i])
+	require.NoError(c.t, err)
 	defer sender.Close()
 	names := make([]tob.Client, 16)
-	for i := range names {
-		names[i], err = sender.NewClient(t.Context())
-		require.NoError(t, err)
+	for k := range names {
+		names[k], err = sender.NewClient(c.t.Context())
+		require.NoError(c.t, err)
 	}
 	for _, name := range names {
-		_, err := sender.BroadcastAs(t.Context(), tob.Broadcast{Client: name, Sequence: 1})
-		require.NoError(t, err, "senders that begin together")
+		m := tob.Broadcast{Client: name, Sequence: 1, Payload: fmt.Append(nil, name)}
+		_, err := sender.BroadcastAs(c.t.Context(), m)
+		require.NoError(c.t, err, "senders that begin together at p%d", i+1)
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"paxon/kv"
 	"paxon/kv/kvtest"
+	"paxon/node/released"
 )
 
 // fileIn returns the path of the file in a new directory that looks like one of a process.
@@ -47,6 +48,15 @@ func TestTheFileHasFormat1(t *testing.T) {
 			err := load(path, func(kv.Lifetime) { t.Errorf("learned from %q", damaged) })
 			require.ErrorContains(t, err, "damaged")
 		}
+	}
+}
+
+func TestTheFileOfARelease(t *testing.T) {
+	for _, archive := range []string{"registers3", "ordered3"} {
+		all := loaded(t, filepath.Join(released.Unpack(t, archive), "p1", fileName))
+		require.Len(t, all, 1)
+		require.Equal(t, "session", all[0].Key)
+		require.InDelta(t, 1e9, all[0].Left.Seconds(), 60, "it was set with that lifetime")
 	}
 }
 
