@@ -32,10 +32,7 @@ func (r *roles) links(c *link.Config, _ *greeting.Rules) {
 	c.Variant += fmt.Sprintf(" checkpoint-batches=%d", r.node.options.Limits.CheckpointBatches)
 }
 
-func (r *roles) host(h *seasons.Host, _ *seasons.Variant) error {
-	h.Find = r.node.findAuxiliary
-	return nil
-}
+func (r *roles) built(_ seasons.Host, t *tob.TOB) { t.Editing.Find = r.node.findAuxiliary }
 
 func (r *roles) adaptEdit(e *tob.Edit) error {
 	*e = r.node.loop.parts.TOB().Roles.Assign(*e)

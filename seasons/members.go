@@ -78,7 +78,6 @@ func (v Variant) alone() bool { return v.Disks && !v.MajorityLeads }
 func (v Variant) editing(h Host, o omega.Part) tob.Editing {
 	e := tob.Editing{
 		Fits: v.Fits, Enough: v.Enough, Alone: v.alone(), Incarnation: o.Epoch, Directory: h.Directory,
-		Find: h.Find,
 	}
 	if list := h.TrustList(o); list != nil {
 		e.Hears = list.Sources

@@ -45,7 +45,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		reflect.TypeFor[seasons.Season]():  16,
 		reflect.TypeFor[seasons.Host]():    25,
 		reflect.TypeFor[tob.Parts]():       31,
-		reflect.TypeFor[tob.Editing]():     11,
+		reflect.TypeFor[tob.Editing]():     12,
 		reflect.TypeFor[omega.Hooks]():     21,
 		reflect.TypeFor[register.Config](): 12,
 	} {
