@@ -70,7 +70,7 @@ func (r *relay) checkPiece(whole *trial, from int) error {
 
 // with returns a trial of the same machine on other commands.
 func (t *trial) with(commands [][]byte) *trial {
-	return &trial{empty: t.empty, commands: commands, timeouts: t.timeouts}
+	return &trial{empty: t.empty, commands: commands, scene: t.scene, timeouts: t.timeouts}
 }
 
 // cuts are the places of images.

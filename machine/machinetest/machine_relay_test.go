@@ -66,7 +66,7 @@ func TestALongListNeedsFewMachines(t *testing.T) {
 		machines++
 		return slips.New(slips.NewDisk(), "")
 	}, slips.List(100, 100)))
-	require.LessOrEqual(t, machines, 70)
+	require.LessOrEqual(t, machines, 3*70+20, "its results have the version and the time")
 }
 
 // importing refuses a snapshot between the words "begin" and "end".
