@@ -13,8 +13,9 @@ import (
 
 // applier shares a state.Applier between goroutines.
 type applier struct {
-	mu    stateLock // Guards state and the machine.
-	state *state.Applier
+	mu      stateLock // Guards state and machine.
+	state   *state.Applier
+	machine Machine
 
 	progress progress
 	wake     chan struct{} // Has a token if there may be work.
@@ -30,7 +31,8 @@ type applier struct {
 	blocked  atomic.Pointer[BlockedError] // The last one that watch has found.
 }
 
-func (a *applier) init() {
+func (a *applier) init(m Machine) {
+	a.machine = m
 	a.wake = make(chan struct{}, 1)
 	a.replayed = make(chan struct{})
 	a.endReplay = sync.OnceFunc(func() { close(a.replayed) })
@@ -90,11 +92,8 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 	if l < first || l >= next {
 		return false, nil
 	}
-	batches, err := h.node.Batches(l)
-	if _, unreadable := errors.AsType[*node.UnreadableError](err); unreadable {
-		a.endReplay()
-		return false, nil // The part fetches an image from behind that instance.
-	} else if err != nil {
+	batches, err := h.readBatches(l)
+	if err != nil {
 		return false, err
 	}
 	defer a.instance.Store(0)
@@ -104,8 +103,7 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 		a.instance.Store(uint64(l))
 		err := h.change(func() (err error) {
 			if more = a.state.Next() == l && !a.state.Full(); more {
-				outcomes, err = a.state.Apply(batch)
-				h.fail(err) // Before another goroutine finds the state invalid.
+				outcomes, err = h.applyBatch(batch)
 			}
 			return err
 		})
@@ -123,4 +121,33 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 		l++
 	}
 	return more, nil
+}
+
+// readBatches returns some batches from an instance on, or none if that instance is dropped or damaged.
+func (h *host) readBatches(from register.Instance) ([]register.Value, error) {
+	batches, err := h.node.Batches(from)
+	if _, unreadable := errors.AsType[*node.UnreadableError](err); unreadable {
+		h.applier.endReplay()
+		return nil, nil // The part fetches an image from behind that instance.
+	}
+	return batches, err
+}
+
+// applyBatch applies the next instance. The caller holds the lock, so an error stops the process before
+// another goroutine finds the state invalid.
+func (h *host) applyBatch(batch register.Value) ([]state.Outcome, error) {
+	if h.applier.state.Next() == 1 {
+		h.keepFirstImage()
+	}
+	outcomes, err := h.applier.state.Apply(batch)
+	if err == nil {
+		return outcomes, nil
+	}
+	if e, panicked := errors.AsType[*PanicError](err); panicked {
+		if unchanged, _ := h.node.Batches(e.At.Instance); len(unchanged) > 0 {
+			h.applier.state.Reread(e, unchanged[0])
+		}
+	}
+	h.fail(err)
+	return outcomes, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -112,16 +113,20 @@ func TestTheBlockingMethodsOfANode(t *testing.T) {
 
 func TestTheBlockingMethodsOfAReplica(t *testing.T) {
 	var release chan struct{}
+	var blocks atomic.Bool
 	run(t, nodetest.Config{Processes: 1}, func(_ *machine.Config, m *counter) {
 		release = make(chan struct{})
 		m.snapshot = func(image machine.Image) (machine.Image, error) {
-			<-release
+			if blocks.Load() {
+				<-release
+			}
 			return image, nil
 		}
 	}, func(c *cluster) {
 		r := c.at[1]
 		s, err := r.Session(c.ctx)
 		require.NoError(c.t, err)
+		blocks.Store(true)
 		calls := callsOfReplica(r, s)
 		allFail(c.t, calls, 0, "ended")
 		for _, first := range []string{"Backup", "Read"} { // The read needs no further command.

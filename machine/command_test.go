@@ -160,6 +160,7 @@ func TestPanicIsNamed(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
 		m.before = func(command machine.Command) {
 			if c.Node.Process == 3 && string(command.Bytes) == "bad" {
+				clear(command.Bytes) // They belong to the machine.
 				panic("oops")
 			}
 		}
@@ -169,6 +170,9 @@ func TestPanicIsNamed(t *testing.T) {
 		var e *machine.PanicError
 		require.ErrorAs(c.t, c.AwaitEnd(3), &e)
 		require.Equal(c.t, bad.At, e.At)
+		sent := machine.Command{Bytes: []byte("bad"), At: bad.At, Time: c.status(1).Time}
+		require.Equal(c.t, sent, e.Command)
+		require.NotRegexp(c.t, `\bbad\b`, fmt.Sprintf("%+v", e), "the log must not print a command")
 		require.ErrorContains(c.t, c.at[3].Close(), "Apply panicked at the command "+bad.At.String())
 		require.Zero(c.t, c.at[3].View(nil), "half a command is no state")
 		c.prepare = nil

@@ -1,12 +1,14 @@
 package machine
 
-// A replica applies its history to a machine that it takes for empty. This file refuses the machines that can
-// be seen to have those commands already.
+// A replica applies its history to a machine that it takes for empty. This file deals with the machines that
+// can be seen to have those commands already.
 
 import (
+	"bytes"
 	"fmt"
 	"runtime"
 	"sync"
+	"time"
 	"weak"
 
 	"paxon/internal/owner"
@@ -25,31 +27,82 @@ func checkWrapper(m Machine) error {
 		`"A state on disk" in docs/machines.md`, m, hidden)
 }
 
-// openedEmpty has an opening for each map that was empty at an Open, until the map is collected.
-var openedEmpty sync.Map //nolint:gochecknoglobals // A machine outlives its replicas.
+// firstImages has the image that a machine had before its first command, until the machine is collected. Its
+// keys are openings, one for each of the machine's shape.References.
+var firstImages sync.Map //nolint:gochecknoglobals // A machine outlives its replicas.
+
+// mostFirstBytes bounds such an image.
+const mostFirstBytes = 16 << 20
 
 type opening struct {
-	entries weak.Pointer[byte]
-	by      owner.Owner
+	reference weak.Pointer[byte]
+	by        owner.Owner
 }
 
-// checkReused refuses a map that this process has filled before, unless a Restore replaces its entries. A map
-// that its program has reset has the same address, so only the length tells the two apart.
-func (h *host) checkReused(m Machine, replays bool) error {
-	entries, onlyMap := shape.OnlyMap(m)
-	if _, durable := m.(Durable); durable || !onlyMap || !replays {
+// resetReused runs before a replica applies its whole history. If the machine has done that before, it gets
+// the state back that it had then. Only its image tells which fields are state, and whether the program has
+// reset them. The caller holds the applier's lock.
+func (h *host) resetReused() error {
+	first, known := h.firstImage()
+	if !known || h.applier.state.Next() != 1 {
 		return nil
 	}
-	address := (*byte)(entries.UnsafePointer())
-	key := opening{weak.Make(address), h.owner()}
-	_, known := openedEmpty.Load(key)
-	if known && entries.Len() > 0 {
-		return fmt.Errorf("machine: this %T was opened before, and still has its entries, so the history "+
-			"would be applied twice: pass a new value, or clear this one; the directory is intact", m)
+	if present, written := h.presentImage(); written && bytes.Equal(present, first) {
+		return nil
 	}
-	if !known && entries.Len() == 0 {
-		openedEmpty.Store(key, nil)
-		runtime.AddCleanup(address, func(key opening) { openedEmpty.Delete(key) }, key)
+	if err := h.applier.state.Reset(bytes.NewReader(first)); err != nil {
+		return fmt.Errorf("machine: this %T was opened before, so the history would be applied twice: pass "+
+			"a new value, or reset this one; the directory is intact: %w", h.applier.machine, err)
 	}
 	return nil
+}
+
+// firstImage returns the image that the machine had before its first command in this directory.
+func (h *host) firstImage() (image []byte, known bool) {
+	for _, reference := range shape.References(h.applier.machine) {
+		stored, _ := firstImages.Load(opening{weak.Make(reference), h.owner()})
+		if image, known = stored.([]byte); known {
+			break
+		}
+	}
+	return image, known
+}
+
+// keepFirstImage runs before the first instance is applied. Open would be too early, because the Snapshot of
+// a program may need what that program sets up after Open. The caller holds the applier's lock.
+func (h *host) keepFirstImage() {
+	if _, durable := h.applier.machine.(Durable); durable {
+		return
+	}
+	image, written := h.presentImage()
+	if !written {
+		return
+	}
+	for _, reference := range shape.References(h.applier.machine) {
+		key := opening{weak.Make(reference), h.owner()}
+		if _, known := firstImages.Swap(key, image); !known {
+			runtime.AddCleanup(reference, func(key opening) { firstImages.Delete(key) }, key)
+		}
+	}
+}
+
+// presentImage returns the image of the machine, unless that fails, is too large, or takes longer than
+// Patience. None of these may stop the replica.
+func (h *host) presentImage() (image []byte, written bool) {
+	save, err := h.applier.state.Snapshot()
+	if err != nil {
+		return nil, false
+	}
+	var buffer bytes.Buffer
+	ended := make(chan error, 1)
+	go func() {
+		_, err := save((&limited{&buffer, mostFirstBytes}).writeImage)
+		ended <- err
+	}()
+	select {
+	case err := <-ended:
+		return buffer.Bytes(), err == nil
+	case <-time.After(h.config.Patience):
+		return nil, false
+	}
 }

@@ -123,16 +123,53 @@ func TestOpenTakesADrivenMachineOnlyOnAnEmptyDatabase(t *testing.T) {
 	require.ErrorContains(t, refusal(c, drive(database)), "which is Durable")
 }
 
-func TestOpenRefusesAMapThatItHasFilled(t *testing.T) {
-	c, m := inMemory(t), tally{}
+// total is a machine without a map.
+type total struct{ sum int }
+
+func (m *total) Apply(machine.Command) []byte {
+	m.sum++
+	return fmt.Append(nil, m.sum)
+}
+
+func (m *total) Snapshot() (machine.Image, error) {
+	return writing{image: fmt.Sprintln(m.sum)}.Snapshot()
+}
+
+func (m *total) Restore(r io.Reader) error {
+	_, err := fmt.Fscanln(r, &m.sum)
+	return err
+}
+
+func TestAMachineThatIsOpenedAgainCountsOnce(t *testing.T) {
+	ofStruct, ofMap, wrapped, held := &total{}, tally{}, &total{}, map[string]int{}
+	for name, again := range map[string]func() machine.Machine{
+		"a struct":              func() machine.Machine { return ofStruct },
+		"a map":                 func() machine.Machine { return ofMap },
+		"a new wrapper":         func() machine.Machine { return &metered{wrapped} },
+		"a map in a new struct": func() machine.Machine { return &counter{counts: held} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := inMemory(t)
+			countsTo(t, 1, c, again(), false)
+			countsTo(t, 2, c, again(), false)
+			countsTo(t, 3, c, again(), true)
+			countsTo(t, 4, c, again(), false)           // The snapshot replaces the state.
+			countsTo(t, 5, inMemory(t), again(), false) // Another cluster may begin with that state.
+		})
+	}
+}
+
+// unrestorable fails at each Restore.
+type unrestorable struct{ total }
+
+func (*unrestorable) Restore(io.Reader) error { return errBusy }
+
+func TestAMachineThatItsProgramHasResetIsLeftAlone(t *testing.T) {
+	c, m := inMemory(t), &unrestorable{}
 	countsTo(t, 1, c, m, false)
-	require.ErrorContains(t, refusal(c, m), "pass a new value, or clear this one")
-	require.Equal(t, tally{"a": 1}, m)
-	countsTo(t, 2, c, tally{}, false)
-	clear(m)
-	countsTo(t, 3, c, m, true)
-	countsTo(t, 4, c, m, false)           // The snapshot replaces its entries.
-	countsTo(t, 5, inMemory(t), m, false) // Another cluster may begin with them.
+	require.ErrorContains(t, refusal(c, m), "pass a new value, or reset this one")
+	*m = unrestorable{}
+	countsTo(t, 2, c, m, false)
 }
 
 func TestOpenTakesAMapWithTheEntriesOfItsConstructor(t *testing.T) {
@@ -140,4 +177,6 @@ func TestOpenTakesAMapWithTheEntriesOfItsConstructor(t *testing.T) {
 	countsTo(t, 1, c, m, false)
 	delete(m, "a")
 	countsTo(t, 2, c, m, false)
+	countsTo(t, 3, c, m, false)
+	require.Equal(t, tally{"price": 3, "a": 3}, m)
 }

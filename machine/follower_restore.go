@@ -1,10 +1,11 @@
 package machine
 
-// This file has what a Follower needs beyond Begin, to found a cluster on a backup.
+// This file has what a Follower needs beyond Begin, to found a cluster on a backup, or to join one.
 
 import (
 	"errors"
 	"io"
+	"time"
 
 	"paxon/internal/origin"
 	"paxon/machine/image"
@@ -12,6 +13,7 @@ import (
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/register"
+	"paxon/tob"
 )
 
 // foundFollower completes Begin before the first start of a Follower. It does nothing for any other start.
@@ -63,4 +65,63 @@ func (h *host) storeFirstHorizon(horizon register.Instance) error {
 		return nil
 	}
 	return err
+}
+
+// replayOnceCopied gives a state to a newcomer that has started without the table of clients. Members that
+// run node.Open have no snapshot for it. So it waits until its broadcast has that table and the whole
+// history, and then does what a restart would do.
+func (h *host) replayOnceCopied() error {
+	table, err := h.awaitTable()
+	if err != nil {
+		return err
+	}
+	// The lock keeps out each snapshot below the table. It would have the clients of the restored history.
+	return h.change(func() error {
+		a := h.applier.state
+		if first, _ := h.node.Bounds(); first > 1 || a.Next() > 0 {
+			return nil // A snapshot brings the state.
+		}
+		if err := a.BeginWith(table); err != nil || a.Next() == 0 {
+			return err
+		}
+		if err := errors.Join(h.resetReused(), h.claimFolder()); err != nil {
+			return err
+		}
+		defer h.applier.signal()
+		return h.applyBelow(table.Next)
+	})
+}
+
+// awaitTable returns the table of clients, once the broadcast has stored one that it has got from a member.
+func (h *host) awaitTable() (table tob.Checkpoint, err error) {
+	for table.Next == 0 && err == nil {
+		later, found := make(chan struct{}), new(tob.Checkpoint)
+		h.node.Post(func() {
+			if t := h.part.TOB(); !t.Copying() && t.Progress().Stable > 1 {
+				*found = t.Table()
+			}
+			time.AfterFunc(h.config.Node.Options.Omega.Interval, func() { close(later) })
+		})
+		if err = h.await(h.stopped, later); err == nil {
+			table = *found
+		}
+	}
+	return table, err
+}
+
+// applyBelow applies the history up to an instance, as far as it can be read. The caller holds the applier's
+// lock.
+func (h *host) applyBelow(end register.Instance) error {
+	for a := h.applier.state; a.Next() < end; {
+		batches, err := h.readBatches(a.Next())
+		if len(batches) == 0 {
+			return err
+		}
+		for _, batch := range batches {
+			if _, err := h.applyBatch(batch); err != nil || h.Err() != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }

@@ -16,6 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/machine/image"
+	"paxon/machine/state"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/backup"
@@ -190,6 +192,48 @@ func TestARestoredFollowerExpiresTheOldClients(t *testing.T) {
 		for _, id := range c.Processes() {
 			require.Equal(c.t, want, c.counts(id), id)
 		}
+	})
+}
+
+// No member has a snapshot for the newcomer, so it replays their history.
+func TestAFollowerJoinsARestoredBroadcast(t *testing.T) {
+	var file bytes.Buffer
+	var name string
+	runFollowers(t, "shop", nil, func(c *followers) {
+		c.Broadcast(1, []byte("old"))
+		s, err := c.Node(1).Backup(c.ctx, &file, node.BackupOptions{})
+		require.NoError(c.t, err)
+		name = s.Name("shop")
+	})
+	synctest.Test(t, func(t *testing.T) {
+		c, m := &cluster{t: t}, &lockedCounter{counter: *newCounter()}
+		c.ctx = c.within(time.Minute)
+		var f *machine.Follower
+		open := func(n node.Config) (_ *node.Node, err error) {
+			if n.Cluster = name; n.Process < 4 {
+				_, err = node.Restore(c.ctx, n, bytes.NewReader(file.Bytes()))
+				require.NoError(t, err)
+				return node.Open(n)
+			}
+			f, err = machine.Follow(machine.Config{Node: n, ImageBytes: 1}, m)
+			require.NoError(t, err)
+			return f.Node(), nil
+		}
+		c.Cluster = nodetest.New(t, nodetest.Config{Spares: 1, Open: open})
+		require.NoError(t, c.bringIn(4))
+		require.NoError(t, f.CatchUp(c.ctx))
+		c.Broadcast(4, []byte("new"))
+		require.NoError(t, f.CatchUp(c.ctx))
+		c.pass(time.Second)
+		c.Stop(4)
+		require.Equal(t, map[string]int{"old": 1, "new": 1}, m.counts)
+
+		images, err := image.Open(c.Files(4), "p4/machine", image.Options{Cluster: name})
+		require.NoError(t, err)
+		defer images.Close()
+		table, err := state.CheckpointOf(images, images.Newest())
+		require.NoError(t, err)
+		require.Positive(t, table.Horizon, "the snapshot has the founders' table of clients")
 	})
 }
 

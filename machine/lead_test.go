@@ -127,7 +127,7 @@ func TestAnImageHidesWhetherACommandWasFenced(t *testing.T) {
 func TestLeadGoesOnAfterAJobThatReturnsItsFencedError(t *testing.T) {
 	var applier, loop chan struct{} // They belong to the bubble.
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
-		c.FirstVersion = 1 // The image after a first rise would wait for a mutex, and so stop virtual time.
+		c.FirstVersion = 1
 		if c.Node.Process == 1 {
 			applier, loop = make(chan struct{}), make(chan struct{})
 			m.before = func(machine.Command) { <-applier }
@@ -364,7 +364,6 @@ func TestTheFirstTermWaitsForAllReplicas(t *testing.T) {
 		for _, id := range c.Processes() {
 			s := c.status(id)
 			require.Empty(c.t, s.Awaits)
-			require.Greater(c.t, int(s.First), 1, "an earlier build could replay the history")
 			require.Equal(c.t, []any{uint64(1), process.ID(1)}, []any{s.Term, s.Holder})
 		}
 	})

@@ -75,7 +75,7 @@ func TestCommandsThatArriveTogetherShareAMessageIfTheyFit(t *testing.T) {
 		}
 		messages, err := c.Node(1).Cursor(tob.Position{}).Next()
 		require.NoError(c.t, err)
-		require.Len(c.t, messages, 2)
+		require.Len(c.t, messages, 1+2, "the first rise, and the commands")
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"paxon/internal/owner"
+	"paxon/machine/state"
 )
 
 // owner is this process with its directory.
@@ -29,6 +30,24 @@ func (h *host) checkFolder() error {
 	return fmt.Errorf("machine: %s belongs to %v: expected that of %v, or of a peer: bring back the right "+
 		"folder, or move only this folder away and let the replica fetch a snapshot; keep the rest of the "+
 		"directory", h.folder(), found, h.owner())
+}
+
+// checkImages refuses an image that was copied from another cluster of the same name. Its writer has the
+// number of a process that is known here with another directory. An unknown writer passes, because it may
+// have left the cluster before this process has joined.
+func (h *host) checkImages() error {
+	for _, b := range h.images.All() {
+		line, _ := state.OwnerOf(h.images, b) // Whoever needs the image meets the same error.
+		writer := owner.Parse(line)
+		known := h.directoryOf(writer.Process)
+		if writer.Cluster == h.config.Node.Cluster && known != "" && known != writer.Directory {
+			return fmt.Errorf("machine: the snapshot %020d-*.image in %s is of %v: expected the "+
+				"directory %s for that process: the file comes from another cluster of the same name, so "+
+				"move it away; only machine.Begin brings a state into a cluster",
+				uint64(b.Next), h.folder(), writer, known)
+		}
+	}
+	return nil
 }
 
 // claimFolder writes down whose images these are. The replica has a state.

@@ -57,7 +57,7 @@ type Status struct {
 	// Awaits names the replicas that hold back Config.Version, or the beginning of terms and time, such as
 	// "p2 p3". They are down, or run an older build. It is no slice, so that a Status is comparable.
 	Awaits string `json:"awaits,omitempty"`
-	// Clock is the time that this replica would stamp. It is zero without a Config.Clock, and while the
+	// Clock is the time that this replica would stamp. It is zero without a clock, and while the
 	// replica waits for the clocks of the members.
 	Clock time.Time `json:"clock,omitzero"`
 	// ClockOffset is how far Config.Clock is ahead of the members' clocks, or behind them if it is negative.

@@ -19,7 +19,7 @@ func epoch() time.Time { return time.Unix(0, 0).UTC() }
 // 0 if the time is not ahead. It is the one exception to the rule that Command.Time never goes back.
 // Deadlines that the machine has computed meanwhile stay as they are.
 //
-// The replica needs a Config.Clock, and a variant without liars. All replicas must be up, and have a build
+// The replica needs a clock, and a variant without liars. All replicas must be up, and have a build
 // with this method.
 func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 	if h.config.Clock == nil || h.hasLiars() {

@@ -40,7 +40,7 @@ func (k *clocks) prepare(c *machine.Config, m *counter) {
 	off := func() time.Duration { return time.Duration(k.off[id].Load()) }
 	hidden.Set(&c.Node, off) // The host reads the same wall clock.
 	if c.Clock = func() time.Time { return time.Now().Add(off()) }; k.without[id] {
-		c.Clock = nil
+		c.Clock, c.NoClock = nil, true
 	}
 	c.Node.Logger.(*logrus.Logger).AddHook(&k.said)
 }
@@ -67,6 +67,36 @@ func (k *clocks) warned(of string) bool {
 		}
 	}
 	return false
+}
+
+// A deadline that is computed from the zero time would be over at the next command.
+func TestByDefaultEachCommandHasATime(t *testing.T) {
+	b := &builds{}
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		b.prepare(c, m)
+		c.Clock = nil
+	}, func(c *cluster) {
+		c.Kill(3)
+		for _, id := range c.Running() {
+			got := b.send(c, id, id.String()).Time
+			require.WithinDuration(c.t, time.Now(), got, time.Second, "virtual time")
+			c.pass(time.Minute)
+		}
+		require.Empty(c.t, c.status(1).Awaits)
+		require.EqualValues(c.t, 1, c.status(1).First, "the history stays")
+	})
+}
+
+// Among liars, the time needs stamps of all replicas at all times.
+func TestAnIdleClusterDecidesNothingByDefault(t *testing.T) {
+	for _, config := range []nodetest.Config{{}, byzantine()} {
+		run(t, config, nil, func(c *cluster) {
+			c.do(c.at[1], "a", 1)
+			before := c.status(1).Next
+			c.pass(3 * time.Second)
+			require.Equal(c.t, before, c.status(1).Next)
+		})
+	}
 }
 
 func TestTheTimeFollowsTheClocksThatThereAre(t *testing.T) {

@@ -216,7 +216,11 @@ func TestVersionsAreChecked(t *testing.T) {
 	_, err = machine.Follow(c, newCounter())
 	require.ErrorContains(t, err, "expected Open")
 
-	c.Version = 2
+	c.Version, c.Clock, c.NoClock = 2, time.Now, true
+	_, err = machine.Open(c, newCounter())
+	require.ErrorContains(t, err, "only one of the two")
+
+	c.Clock = nil
 	r, err := machine.Open(c, newCounter())
 	require.NoError(t, err)
 	require.NoError(t, r.Lead(t.Context(), func(context.Context, *machine.Term) error { return nil }))

@@ -67,38 +67,49 @@ func (w worker) Unreadable() (all [][2]register.Instance) {
 // Snapshot stops the process only for a panic. Any other failure leaves the state and the history intact.
 func (w worker) Snapshot(done func()) {
 	w.run(done, func() error {
-		b, err := w.writeImage()
+		capture := func() (saver, error) {
+			defer w.applier.state.Pass()
+			return w.applier.state.OwnSnapshot()
+		}
+		b, err := w.writeImage(capture, w.images.WriteImage)
 		switch _, panicked := errors.AsType[*PanicError](err); {
 		case err == nil:
 			w.counts.written.Add(1)
-			w.counts.unwritten.Store(nil)
 			w.log(b).Debug("snapshot written")
 		case panicked, w.Err() != nil:
 			return err
-		default:
-			w.counts.failed.Add(1)
-			w.counts.unwritten.Store(&err)
-			w.node.Log().WithError(err).Warn("writing a snapshot has failed, and will be retried " +
-				"while one is needed: make room on the disk, or correct the machine")
 		}
+		w.noteSnapshot(err)
 		return nil
 	})
 }
 
-func (w worker) writeImage() (state.Base, error) {
+// noteSnapshot tells Status and the log how a snapshot has ended.
+func (w worker) noteSnapshot(err error) {
+	if err == nil {
+		w.counts.unwritten.Store(nil)
+		return
+	}
+	w.counts.failed.Add(1)
+	w.counts.unwritten.Store(&err)
+	w.node.Log().WithError(err).Warn("writing a snapshot has failed, and will be retried " +
+		"while one is needed: make room on the disk, or correct the machine")
+}
+
+// writeImage captures the state while the applier waits, and then writes it.
+func (w worker) writeImage(capture func() (saver, error), to state.ImageWriter) (state.Base, error) {
 	w.counts.silence.begin()
 	defer w.counts.silence.end()
-	var save func(state.ImageWriter) (state.Base, error)
+	var save saver
 	err := w.change(func() (err error) {
-		save, err = w.applier.state.Snapshot()
-		w.applier.state.Pass()
+		save, err = capture()
 		return err
 	})
 	if err != nil {
 		return state.Base{}, err
 	}
 	w.applier.signal()
-	return save(w.warning(w.counts.silence.watching(w.images.WriteImage)))
+	return save(w.warning(w.counts.silence.watching(to)))
 }
 
 func (w worker) Sync(done func()) {

@@ -33,6 +33,7 @@ func Open(config machine.Config) (*Engine, error) {
 	}
 	options := config.Node.EffectiveOptions()
 	config.Node.Options = &options
+	config.NoClock = config.Clock == nil // Lifetimes count down on monotonic clocks.
 	e := &Engine{}
 	e.writer.init(options.Omega.Timeout)
 	e.state = &items.State{Changed: e.changed, Contested: e.writer.contested}

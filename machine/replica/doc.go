@@ -4,7 +4,8 @@
 //
 //	Implements   Part, which With or Retrofit adds to a variant
 //	Uses         tob.TOB, process.Net, process.Clock; a Worker for all that takes long
-//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw, Clocks, Rewind, Stalled
+//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw, BeginTime, Clocks, Rewind,
+//	             Stalled
 //	Indications  the calls of the Worker and of the Notary
 //
 // Package machine states the properties. The part stores nothing. Each step follows from the history, the

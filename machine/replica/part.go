@@ -76,6 +76,7 @@ type Part struct {
 	syncing   bool
 	overdue   past // The front, for Config.Patience.
 	pause     pause
+	trials    trials
 	source    source
 	keeping   keeping
 	stances   stances
@@ -195,6 +196,7 @@ func (p *Part) tick() {
 		p.clock.After(p.interval, p.tick)
 	}
 	p.pause.age()
+	p.trials.pause.age()
 	for _, q := range p.peers {
 		q.up = max(q.up-1, 0)
 		if q.report.Applied < q.report.Next {
@@ -207,6 +209,7 @@ func (p *Part) tick() {
 	}
 	p.step()
 	v := p.view()
+	p.tryIfDue(v)
 	if p.config.Patience > 0 {
 		p.overdue.note(p.front(v), int(p.config.Patience/p.interval)+1)
 	}

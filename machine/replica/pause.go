@@ -11,17 +11,22 @@ type pause struct{ length, left int }
 func (p *pause) lasts() bool { return p.left > 0 }
 func (p *pause) age()        { p.left = max(p.left-1, 0) }
 
-// snapshot writes an image of the state in a view, or of a later one. After a failure the pause doubles, from
-// a time-out up to Config.Silence.
+// pauseAfter returns the pause that follows an attempt. After each failure it doubles, from a time-out up to
+// Config.Silence.
+func (p *Part) pauseAfter(last pause, ok bool) pause {
+	if ok {
+		return pause{}
+	}
+	length := min(max(2*last.length, p.timeout), p.silence)
+	return pause{length, length}
+}
+
+// snapshot writes an image of the state in a view, or of a later one.
 func (p *Part) snapshot(v view, done func(ok bool)) {
 	p.busy = true
 	p.worker.Snapshot(func() {
 		ok := p.worker.Newest().Next >= v.applied.Next
-		length := 0
-		if !ok {
-			length = min(max(2*p.pause.length, p.timeout), p.silence)
-		}
-		p.pause = pause{length, length}
+		p.pause = p.pauseAfter(p.pause, ok)
 		done(ok)
 		p.idle()
 	})

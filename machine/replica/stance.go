@@ -8,13 +8,15 @@ import (
 )
 
 // A replica that uses versions, time, terms or digests sends STANCE in each interval, and its peers answer in
-// kind. An earlier build sends none, and so holds back the first rise:
+// kind. A version rises once all have it:
 //
 //	p1 → all  STANCE(v2)   p1 has version 2 of the machine
 //	p2 → all  STANCE(v2)
 //	p3 → all  STANCE(v2)   the last process is upgraded
 //	p1        state.Rise   all replicas are up, and have version 2
-//	all       Truncate     after the first rise; an earlier build then meets only heads that it refuses
+//
+// A stamp counts only after the first rise. Without liars, the first command with a stamp therefore brings a
+// rise to version 0 along, which each replica has (BeginTime).
 
 // stances is the state of exchanging STANCE.
 type stances struct {
@@ -22,6 +24,7 @@ type stances struct {
 	asked       int // For so long a peer wants to hear this replica.
 	rise        rise
 	stamp       func() state.Entry // It is nil if the host stamps no parcels.
+	timeBegun   bool               // The first rise is applied here, or in flight.
 	stamped     int                // So long ago this replica has sent a stamp of its own.
 }
 
@@ -39,8 +42,20 @@ const fresh = 3
 // calls it before Start.
 func (p *Part) StampBy(stamp func() state.Entry) { p.stances.stamp = stamp }
 
-// wants reports whether this replica needs the first rise.
-func (p *Part) wants() bool { return p.stances.stamp != nil || p.office.tell != nil }
+// BeginTime sees to it that the next parcel of this process follows the first rise. The host calls it before
+// it broadcasts one with a stamp. Among liars a rise needs several processes, so it does nothing there.
+func (p *Part) BeginTime() {
+	s := &p.stances
+	if s.timeBegun || p.Askers() > 0 {
+		return
+	}
+	if s.timeBegun = true; p.view().applied.Agreed.Since == 0 {
+		p.order(func(delivered bool) { s.timeBegun = delivered }, state.Rise(0))
+	}
+}
+
+// wants reports whether this replica needs its peers for the first rise.
+func (p *Part) wants() bool { return p.stances.stamp != nil && p.Askers() > 0 || p.office.tell != nil }
 
 // asks reports whether this replica needs the STANCE of its peers.
 func (p *Part) asks(a state.Agreed) bool {
@@ -59,7 +74,6 @@ func (p *Part) tickStance(v view) {
 		q.fresh = max(q.fresh-1, 0)
 	}
 	if a := v.applied.Agreed; p.started == nil && a.Since > 0 {
-		p.seal(v)
 		p.stamp()
 	}
 	if !p.attends(v) {
@@ -170,20 +184,6 @@ func (p *Part) Awaits() (replicas []process.ID) {
 		}
 	}
 	return replicas
-}
-
-// seal saves the machine and drops the history before the first rise, once no peer that is up needs it.
-func (p *Part) seal(v view) {
-	since := v.applied.Agreed.Since
-	if max(v.first, p.keeping.asked) >= since {
-		return
-	}
-	for _, q := range p.peers {
-		if q.up > 0 && q.report.Applied < since {
-			return
-		}
-	}
-	p.Truncate(since)
 }
 
 // stampIntervals is the time between two stamps of a replica among liars.

@@ -41,7 +41,7 @@ type Config struct {
 	Digested func(err error)
 	// First is the first instance of the history, or 0. Recover changes no file for a state below it.
 	First register.Instance
-	// Owner names the replica in each mark, unless it is empty.
+	// Owner names the replica in each mark and each OwnSnapshot, unless it is empty.
 	Owner string
 	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error
 	// ends Recover before any change. It may be nil.
@@ -69,6 +69,7 @@ type Applier struct {
 	synced    synced
 	markBytes int
 	missing   string
+	blank     bool // The machine is empty, and only Config.FromBackup keeps it from applying the history.
 
 	batch    Batch
 	sums     []uint32 // After each entry of the last batch, until a Trail takes them.
@@ -101,8 +102,10 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		} else if err == nil && a.Next() >= c.First {
 			return a, nil
 		}
-	} else if empty && !c.FromBackup && c.First <= 1 {
-		a.adopt(Head{}.Founding(1, c.FirstVersion))
+	} else if empty && c.First <= 1 {
+		if a.blank = c.FromBackup; !a.blank {
+			a.adopt(Head{}.Founding(1, c.FirstVersion))
+		}
 	}
 	if a.Next() >= c.First {
 		err = a.syncNow()
@@ -113,6 +116,17 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 			"history begins", c.First)
 	}
 	return a, nil
+}
+
+// BeginWith lifts Config.FromBackup, and sets Config.Table. If the machine is still empty, Next is then 1.
+// Otherwise it does nothing.
+func (a *Applier) BeginWith(table tob.Checkpoint) error {
+	if !a.blank {
+		return nil
+	}
+	a.blank, a.config.Table = false, table
+	a.adopt(Head{}.Founding(1, a.config.FirstVersion))
+	return a.syncNow()
 }
 
 // Missing says what Recover has found missing or too old. It is empty if there was nothing.
@@ -174,7 +188,9 @@ func (a *Applier) run() (err error) {
 			return nil
 		})
 	}
-	if err == nil && b.digest && a.config.Digests != nil && a.config.Digests() {
+	if err != nil {
+		b.explain(err)
+	} else if b.digest && a.config.Digests != nil && a.config.Digests() {
 		err = a.takeDigest()
 	}
 	if a.batch = (Batch{}); err != nil {
@@ -208,6 +224,19 @@ type ImageWriter func(next register.Instance, head []byte, body func(io.Writer) 
 // Snapshot captures the head and the machine as of Next. The caller must call save once, and may do so
 // concurrently with other methods.
 func (a *Applier) Snapshot() (save func(to ImageWriter) (Base, error), err error) {
+	return a.snapshot("")
+}
+
+// OwnSnapshot is Snapshot for the files of the replica. Its head names Config.Owner, which a backup must not:
+// founders compare theirs. Among liars, all replicas must write the same bytes, so the head names nobody.
+func (a *Applier) OwnSnapshot() (save func(to ImageWriter) (Base, error), err error) {
+	if a.config.Askers > 0 {
+		return a.Snapshot()
+	}
+	return a.snapshot(a.config.Owner)
+}
+
+func (a *Applier) snapshot(owner string) (save func(to ImageWriter) (Base, error), err error) {
 	if a.order == nil {
 		return nil, errors.New("machine: the replica has no state: wait until it has fetched a snapshot")
 	}
@@ -219,7 +248,7 @@ func (a *Applier) Snapshot() (save func(to ImageWriter) (Base, error), err error
 	if err != nil {
 		return nil, err
 	}
-	h, called := a.Head(), false
+	h, called := a.Head().ownedBy(owner), false
 	body := func(w io.Writer) error {
 		called = true
 		return guarded("Image", &h.Last, func() error { return image(w) })
@@ -248,7 +277,7 @@ func (a *Applier) Restore(b Base) error {
 		if err := a.knows(h.Agreed, h.Last); err != nil {
 			return err
 		}
-		head, a.order = h, nil
+		head, a.order, a.blank = h, nil, false
 		if err := a.distrustMark(); err != nil {
 			return err
 		}
@@ -260,6 +289,9 @@ func (a *Applier) Restore(b Base) error {
 	a.adopt(head)
 	return a.trustMark()
 }
+
+// Reset gives the machine the body of an image of its first state. Next must be 1.
+func (a *Applier) Reset(body io.Reader) error { return a.restoreMachine(body, a.last) }
 
 // restoreMachine gives the machine the body of an image.
 func (a *Applier) restoreMachine(body io.Reader, last tob.Position) error {

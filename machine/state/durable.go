@@ -3,7 +3,6 @@ package state
 import (
 	"errors"
 	"fmt"
-	"slices"
 
 	"paxon/register"
 )
@@ -77,8 +76,8 @@ func (a *Applier) openMark(marked []byte, head Head) error {
 		return fmt.Errorf("machine: Open returned no mark of Batch.Mark: %w", err)
 	}
 	at, stored := mark.Order.Next, head.Order.Next
-	if s := mark.Sessions; len(s) > 0 && s[0].Used == 0 && a.config.CheckOwner != nil {
-		if err := a.config.CheckOwner(string(s[0].Result), stored > 0); err != nil {
+	if owner := mark.owner(); owner != "" && a.config.CheckOwner != nil {
+		if err := a.config.CheckOwner(owner, stored > 0); err != nil {
 			return err
 		}
 	}
@@ -101,15 +100,8 @@ func (a *Applier) openMark(marked []byte, head Head) error {
 	return nil
 }
 
-// mark returns the mark as of Next. Its owner is the result of a first session that was never used. Every
-// build takes that session for an evicted one, so builds without owners read the mark too.
-func (a *Applier) mark() []byte {
-	h := a.head(a.synced.entries)
-	if a.config.Owner != "" {
-		h.Sessions = slices.Insert(h.Sessions, 0, Session{Result: []byte(a.config.Owner)})
-	}
-	return h.Encode()
-}
+// mark returns the mark as of Next.
+func (a *Applier) mark() []byte { return a.head(a.synced.entries).ownedBy(a.config.Owner).Encode() }
 
 // distrustMark prepares a Durable machine for a Restore.
 func (a *Applier) distrustMark() error {

@@ -44,6 +44,7 @@ func (r *Replica) stamped(number uint64) []byte {
 		return parcel
 	}
 	if now := r.parts.Stamp(); !now.IsZero() {
+		r.part.BeginTime()
 		return state.Stamp(now).Append(parcel)
 	}
 	return nil

@@ -1,0 +1,50 @@
+package replica
+
+// The first snapshot is due after Config.ImageBytes of history, which may take months. A program whose state
+// cannot be written must learn that sooner: in its tests, and at the first replica that runs a new build. So
+// a replica tries a snapshot without storing it, twice after each start and after each rise of the version.
+//
+// The first trial finds the types that cannot be written. The second finds the values that only commands
+// make. Nothing is stored, so an earlier build never meets a snapshot that it would not have met anyway.
+
+// Trier is a Worker that can try a snapshot.
+type Trier interface {
+	// Try captures and writes an image, and stores nothing.
+	Try(done func(ok bool))
+}
+
+// trialEntries is the distance between the two trials.
+const trialEntries = 1000
+
+// trials is the state of trying snapshots.
+type trials struct {
+	version uint32 // It is in force.
+	passed  int    // So many trials have passed with that version.
+	after   uint64 // The next trial waits until more entries are applied.
+	pause   pause
+}
+
+// tryIfDue begins a trial if one is due. It lets a replica catch up first. It leaves out a Durable machine,
+// which must not read its whole database at each start, and a replica whose real snapshots fail.
+func (p *Part) tryIfDue(v view) {
+	t := &p.trials
+	w, tries := p.worker.(Trier)
+	if !tries || v.durable() || v.applied.Next < v.next {
+		return
+	}
+	if version := v.applied.Agreed.Version; version != t.version {
+		if t.version, t.passed = version, 0; t.after > 0 {
+			t.after = v.applied.Entries
+		}
+	}
+	if p.busy || t.passed == 2 || v.applied.Entries <= t.after || t.pause.lasts() || p.pause.length > 0 {
+		return
+	}
+	p.busy = true
+	w.Try(func(ok bool) {
+		if t.pause = p.pauseAfter(t.pause, ok); ok {
+			t.passed, t.after = t.passed+1, v.applied.Entries+trialEntries-1
+		}
+		p.idle()
+	})
+}

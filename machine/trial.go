@@ -1,0 +1,46 @@
+package machine
+
+import (
+	"io"
+
+	"paxon/machine/state"
+	"paxon/register"
+)
+
+// Try implements replica.Trier. A failure is reported like that of a stored snapshot. That holds for a panic
+// too, because the program may never have needed a snapshot.
+func (w worker) Try(done func(ok bool)) {
+	var err error
+	w.run(func() { done(err == nil) }, func() error {
+		to := &limited{Writer: io.Discard, room: w.config.ImageBytes}
+		if _, err = w.writeImage(w.applier.state.Snapshot, to.writeImage); to.full() {
+			err = nil // The rest of a large state is left to the stored snapshots.
+		}
+		if w.Err() != nil {
+			return w.Err()
+		}
+		w.noteSnapshot(err)
+		return nil
+	})
+}
+
+// limited is a writer that fails once it has got more bytes than it has room for.
+type limited struct {
+	io.Writer
+	room int64
+}
+
+func (l *limited) full() bool { return l.room < 0 }
+
+// Write implements io.Writer.
+func (l *limited) Write(p []byte) (int, error) {
+	if l.room -= int64(len(p)); l.full() {
+		return 0, io.ErrClosedPipe
+	}
+	return l.Writer.Write(p)
+}
+
+// writeImage is a state.ImageWriter that leaves out the head.
+func (l *limited) writeImage(_ register.Instance, _ []byte, body func(io.Writer) error) (state.Base, error) {
+	return state.Base{}, body(l)
+}

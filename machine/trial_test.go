@@ -1,0 +1,133 @@
+package machine_test
+
+import (
+	"errors"
+	"io"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+var errUnfit = errors.New("a value does not fit")
+
+// refusing makes the snapshots of a machine fail while it has counted a command.
+func refusing(m *counter, command string) {
+	m.snapshot = func(usual machine.Image) (machine.Image, error) {
+		if m.counts[command] > 0 {
+			return func(io.Writer) error { return errUnfit }, nil
+		}
+		return usual, nil
+	}
+}
+
+// refused expects that a replica tells of a snapshot that fails, and has stored none.
+func (c *cluster) refused(cause string) {
+	c.t.Helper()
+	c.pass(time.Second)
+	s := c.status(2)
+	require.Contains(c.t, s.SnapshotFailure, cause)
+	require.Contains(c.t, c.warnings(2)["snapshot"], cause)
+	require.Zero(c.t, s.Image)
+}
+
+func TestARefusalComesAfterTheFirstCommand(t *testing.T) {
+	for _, config := range []nodetest.Config{{}, byzantine()} {
+		run(t, config, func(_ *machine.Config, m *counter) {
+			refusing(m, "unfit")
+			m.before = func(machine.Command) { delete(m.counts, "unfit") }
+		}, func(c *cluster) {
+			c.do(c.at[1], "unfit", 1)
+			c.refused(errUnfit.Error())
+
+			c.do(c.at[1], "a", 1)
+			c.pass(5 * time.Second)
+			require.Empty(c.t, c.warnings(2))
+			require.Zero(c.t, c.status(2).Image, "a trial stores nothing")
+		})
+	}
+}
+
+func TestARefusalOfALaterValueComesWithinAThousandCommands(t *testing.T) {
+	run(t, nodetest.Config{}, func(_ *machine.Config, m *counter) { refusing(m, "unfit") }, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.pass(time.Second)
+		require.Empty(c.t, c.warnings(2))
+		for range 1000 {
+			c.submit(1, "unfit")
+		}
+		c.refused(errUnfit.Error())
+	})
+}
+
+func TestARefusalComesAtTheFirstReplicaWithANewBuild(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.Stop(2)
+		c.prepare = func(_ *machine.Config, m *counter) { refusing(m, "a") }
+		c.Start(2)
+		c.refused(errUnfit.Error())
+	})
+}
+
+func TestARefusalComesAfterTheFirstCommandOfANewVersion(t *testing.T) {
+	b := &builds{first: 1, versions: map[process.ID]uint32{1: 2, 2: 2}}
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		b.prepare(c, m)
+		refusing(m, "unfit")
+	}, func(c *cluster) {
+		for range 2 { // The trials of the start pass.
+			for range 1000 {
+				c.submit(1, "a")
+			}
+			c.pass(time.Second)
+		}
+		b.restart(c, 3, 2)
+		c.do(c.at[1], "unfit", 1)
+		c.refused(errUnfit.Error())
+	})
+}
+
+// A small program may have run for years with a Snapshot that was never called.
+func TestAPanicInATrialStopsNoProcess(t *testing.T) {
+	run(t, nodetest.Config{}, func(_ *machine.Config, m *counter) {
+		m.snapshot = func(machine.Image) (machine.Image, error) { panic("not implemented") }
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.refused("not implemented")
+		c.do(c.at[2], "a", 2)
+	})
+}
+
+func TestTheTrialsOfALargeStateAreFewAndShort(t *testing.T) {
+	const imageBytes = 1 << 20
+	var written atomic.Int64
+	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
+		c.ImageBytes = imageBytes
+		m.snapshot = func(usual machine.Image) (machine.Image, error) {
+			if len(m.counts) == 0 {
+				return usual, nil
+			}
+			return func(w io.Writer) (err error) {
+				for block := make([]byte, 1<<10); err == nil; _, err = w.Write(block) {
+					written.Add(int64(len(block)))
+				}
+				return err
+			}, nil
+		}
+	}, func(c *cluster) {
+		for range 5 {
+			for range 1000 {
+				c.submit(1, "a")
+			}
+			c.pass(time.Second)
+		}
+		require.Empty(c.t, c.warnings(1))
+		require.InDelta(c.t, 2*imageBytes, written.Load(), 4<<10)
+	})
+}
