@@ -63,20 +63,21 @@ type byHand struct {
 func (m byHand) Snapshot() (machine.Image, error) { return m.snapshot() }
 
 func TestTheFirstStartSparesOtherEncodings(t *testing.T) {
-	var writeErr error
+	var writeErrs []error
 	for _, snapshot := range []func() (machine.Image, error){
 		func() (machine.Image, error) { panic("not implemented") },
 		func() (machine.Image, error) { return nil, io.ErrNoProgress },
 		func() (machine.Image, error) {
 			return func(w io.Writer) error {
-				_, writeErr = fmt.Fprint(w, 0)
-				return writeErr
+				_, err := fmt.Fprint(w, 0)
+				writeErrs = append(writeErrs, err)
+				return err
 			}, nil
 		},
 	} {
 		newDirectory(t).answers(byHand{newSingle(reserve), snapshot}, "a", "reserved")
 	}
-	require.Error(t, writeErr, "the machine must not take that snapshot for a stored one")
+	require.Error(t, writeErrs[0], "the machine must not take the snapshot of Open for a stored one")
 }
 
 // Commit 6e84e804 has written this image of Reserved{5, 1}.

@@ -15,6 +15,8 @@ import (
 // Guard returns a handler that passes a request to next only if the API of the process would admit it. It is
 // for the routes of a program, which then take the same tokens and certificates. Without any, they follow the
 // keys trustedNetwork and apiHosts. GET /healthz and GET /readyz are treated as in New.
+//
+// Guard knows no probes, so the handlers of this package belong beside it, and not behind it.
 func Guard(n *node.Node, next http.Handler) http.Handler {
 	return guardRoutes(n, accessOf(n.Config()), next)
 }
