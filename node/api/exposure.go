@@ -16,7 +16,7 @@ import (
 // for the routes of a program, which then take the same tokens and certificates. Without any, they follow the
 // keys trustedNetwork and apiHosts. GET /healthz and GET /readyz are treated as in New.
 //
-// Guard knows no probes, so the handlers of this package belong beside it, and not behind it.
+// Guard does not know the probes below a prefix. So mount a handler of this package beside it, not behind it.
 func Guard(n *node.Node, next http.Handler) http.Handler {
 	return guardRoutes(n, accessOf(n.Config()), next)
 }

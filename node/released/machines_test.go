@@ -152,6 +152,7 @@ func TestMachines(t *testing.T) {
 				return content
 			}
 			config, into := machine.Config{FirstVersion: 1, Version: 2}, filepath.Join(t.TempDir(), kind)
+			config.NoClock = true // The commands then show the stored time.
 			config.Node = node.Config{
 				Cluster: "again", Process: 1, Dir: filepath.Join(into, "p1"), Logger: quiet(),
 				Peers: map[process.ID]string{1: "127.0.0.1:0"},
