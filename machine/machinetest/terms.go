@@ -176,6 +176,9 @@ func upgrade(c *cluster, versions map[process.ID]uint32) {
 	for _, p := range []process.ID{c.leader, c.second, c.third} {
 		restart(p, 1)
 		c.do(p, c.entry(state.Ticket{}))
+		if c.config.Variant.Liars == nil && c.replicas[p].Agreed().Time == 0 {
+			c.Fail(rig.Agreed, "%v has a clock, but its command has got no time", p)
+		}
 	}
 	if c.replicas[c.third].Agreed().Version != 1 {
 		c.Fail(Progress, "all replicas have version 1, but it is not in force")
