@@ -5,13 +5,14 @@ package machine
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"runtime"
 	"sync"
-	"time"
 	"weak"
 
 	"paxon/internal/owner"
+	"paxon/machine/image"
 	"paxon/machine/internal/shape"
 )
 
@@ -58,14 +59,14 @@ func (h *host) resetReused() error {
 }
 
 // firstImage returns the image that the machine had before its first command in this directory.
-func (h *host) firstImage() (image []byte, known bool) {
+func (h *host) firstImage() (body []byte, known bool) {
 	for _, reference := range shape.References(h.applier.machine) {
 		stored, _ := firstImages.Load(opening{weak.Make(reference), h.owner()})
-		if image, known = stored.([]byte); known {
+		if body, known = stored.([]byte); known {
 			break
 		}
 	}
-	return image, known
+	return body, known
 }
 
 // keepFirstImage runs before the first instance is applied. Open would be too early, because the Snapshot of
@@ -74,13 +75,13 @@ func (h *host) keepFirstImage() {
 	if _, durable := h.applier.machine.(Durable); durable {
 		return
 	}
-	image, written := h.presentImage()
+	body, written := h.presentImage()
 	if !written {
 		return
 	}
 	for _, reference := range shape.References(h.applier.machine) {
 		key := opening{weak.Make(reference), h.owner()}
-		if _, known := firstImages.Swap(key, image); !known {
+		if _, known := firstImages.Swap(key, body); !known {
 			runtime.AddCleanup(reference, func(key opening) { firstImages.Delete(key) }, key)
 		}
 	}
@@ -88,21 +89,23 @@ func (h *host) keepFirstImage() {
 
 // presentImage returns the image of the machine, unless that fails, is too large, or takes longer than
 // Patience. None of these may stop the replica.
-func (h *host) presentImage() (image []byte, written bool) {
+func (h *host) presentImage() (body []byte, written bool) {
 	save, err := h.applier.state.Snapshot()
 	if err != nil {
 		return nil, false
 	}
+	ctx, cancel := context.WithTimeout(h.stopped, h.config.Patience)
+	defer cancel()
 	var buffer bytes.Buffer
 	ended := make(chan error, 1)
-	go func() {
-		_, err := save((&limited{&buffer, mostFirstBytes}).writeImage)
+	h.tasks.Go(func() {
+		_, err := save((&limited{image.Until(ctx, &buffer), mostFirstBytes}).writeImage)
 		ended <- err
-	}()
+	})
 	select {
 	case err := <-ended:
 		return buffer.Bytes(), err == nil
-	case <-time.After(h.config.Patience):
+	case <-ctx.Done():
 		return nil, false
 	}
 }

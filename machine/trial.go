@@ -3,6 +3,7 @@ package machine
 import (
 	"io"
 
+	"paxon/machine/image"
 	"paxon/machine/state"
 	"paxon/register"
 )
@@ -12,7 +13,7 @@ import (
 func (w worker) Try(done func(ok bool)) {
 	var err error
 	w.run(func() { done(err == nil) }, func() error {
-		to := &limited{Writer: io.Discard, room: w.config.ImageBytes}
+		to := &limited{Writer: image.Until(w.stopped, io.Discard), room: w.config.ImageBytes}
 		if _, err = w.writeImage(w.applier.state.Snapshot, to.writeImage); to.full() {
 			err = nil // The rest of a large state is left to the stored snapshots.
 		}

@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"context"
 	"errors"
 	"io"
 	"sync/atomic"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -101,6 +103,21 @@ func TestAPanicInATrialStopsNoProcess(t *testing.T) {
 		c.do(c.at[1], "a", 1)
 		c.refused("not implemented")
 		c.do(c.at[2], "a", 2)
+	})
+}
+
+func TestCloseEndsATrial(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, func(_ *machine.Config, m *counter) {
+		writingBy(m, func(w io.Writer, _ machine.Image) (err error) {
+			for ; err == nil; _, err = w.Write([]byte("x")) {
+				_ = wait.For(context.Background(), time.Second) // Virtual time.
+			}
+			return err
+		})
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.pass(5 * time.Second)
+		require.NoError(c.t, c.at[1].Close())
 	})
 }
 

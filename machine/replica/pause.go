@@ -26,7 +26,9 @@ func (p *Part) snapshot(v view, done func(ok bool)) {
 	p.busy = true
 	p.worker.Snapshot(func() {
 		ok := p.worker.Newest().Next >= v.applied.Next
-		p.pause = p.pauseAfter(p.pause, ok)
+		if p.pause = p.pauseAfter(p.pause, ok); ok {
+			p.passTrial(v)
+		}
 		done(ok)
 		p.idle()
 	})

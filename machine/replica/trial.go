@@ -24,6 +24,16 @@ type trials struct {
 	pause   pause
 }
 
+func (t *trials) due(v view) bool { return t.passed < 2 && v.applied.Entries > t.after }
+
+// passTrial notes that the state of a view could be written, by a trial or for a stored image.
+func (p *Part) passTrial(v view) {
+	t := &p.trials
+	if _, tries := p.worker.(Trier); tries && t.due(v) {
+		t.passed, t.after = t.passed+1, v.applied.Entries+trialEntries-1
+	}
+}
+
 // tryIfDue begins a trial if one is due. It lets a replica catch up first. It leaves out a Durable machine,
 // which must not read its whole database at each start, and a replica whose real snapshots fail.
 func (p *Part) tryIfDue(v view) {
@@ -33,17 +43,17 @@ func (p *Part) tryIfDue(v view) {
 		return
 	}
 	if version := v.applied.Agreed.Version; version != t.version {
-		if t.version, t.passed = version, 0; t.after > 0 {
-			t.after = v.applied.Entries
+		if t.version = version; t.passed > 0 { // The next command has the new version.
+			t.passed, t.after = 0, v.applied.Entries
 		}
 	}
-	if p.busy || t.passed == 2 || v.applied.Entries <= t.after || t.pause.lasts() || p.pause.length > 0 {
+	if p.busy || !t.due(v) || t.pause.lasts() || p.pause.length > 0 {
 		return
 	}
 	p.busy = true
 	w.Try(func(ok bool) {
 		if t.pause = p.pauseAfter(t.pause, ok); ok {
-			t.passed, t.after = t.passed+1, v.applied.Entries+trialEntries-1
+			p.passTrial(v)
 		}
 		p.idle()
 	})
