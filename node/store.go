@@ -60,6 +60,7 @@ type store struct {
 	// decides a later value that was put here, it has outrun this disk.
 	covered uint64
 	outrun  bool
+	stalls  stalls
 	trial   trial
 
 	pace    *pace // Reports how many records were read at the start. May be nil.
@@ -203,6 +204,7 @@ func (s *store) completed() {
 	if s.trial.leads != nil {
 		s.endWait()
 	}
+	s.stalls.ended(s.now)
 	dones := s.forcing[0]
 	s.forcing[0] = nil
 	s.forcing = s.forcing[1:]

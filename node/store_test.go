@@ -140,7 +140,7 @@ func TestADiskWithoutProgressIsNotHealthy(t *testing.T) {
 	d.forces[0](nil)
 	run()
 	require.True(t, s.healthy(), "the first force has ended")
-	*now = now.Add(maxStandstill)
+	*now = now.Add(2 * maxStandstill)
 	require.False(t, s.healthy())
 	d.forces[1](nil)
 	run()
@@ -356,4 +356,41 @@ func TestWhatARegisterHoldsIsStored(t *testing.T) {
 	s.Forget(storage.BatchSpace, 9)
 	require.Len(t, s.values.open, 1)
 	require.True(t, s.values.deliver(9, batch))
+}
+
+// stallFsync lets an fsync take a time, and reports whether the disk has counted as healthy at its end.
+func stallFsync(t *testing.T, s *store, d *disk, now *time.Time, took time.Duration) (healthy bool) {
+	t.Helper()
+	const joined = 50 // One fsync of the disk ends so many of the store.
+	for range joined {
+		s.Put(1, 1, record{1}, nil)
+		require.False(t, s.force(false))
+	}
+	*now = now.Add(took)
+	healthy = s.keepsUp()
+	for range joined {
+		s.completed()
+	}
+	d.forces = nil
+	return healthy
+}
+
+func TestTheLimitOfAnFsyncLearnsFromAWrongSuspicion(t *testing.T) {
+	const slow = 4 * time.Second
+	s, d, now, _ := newTestStore(t)
+	require.False(t, stallFsync(t, s, d, now, slow))
+	require.True(t, stallFsync(t, s, d, now, slow))
+	require.False(t, stallFsync(t, s, d, now, 2*slow))
+	*now = now.Add(fading * 2 * slow)
+	require.False(t, stallFsync(t, s, d, now, maxStandstill), "it has forgotten")
+	require.False(t, stallFsync(t, s, d, now, time.Hour))
+	require.False(t, stallFsync(t, s, d, now, 2*longestStall), "it learns only so much")
+}
+
+func TestAnFsyncWithProgressLeavesTheLimit(t *testing.T) {
+	s, d, now, _ := newTestStore(t)
+	d.standstill = time.Second
+	require.True(t, stallFsync(t, s, d, now, time.Minute))
+	d.standstill = time.Hour
+	require.False(t, stallFsync(t, s, d, now, maxStandstill))
 }

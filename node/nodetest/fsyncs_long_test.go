@@ -134,6 +134,52 @@ func TestAWriteOfTheDefaultTakesAFewSlowFsyncs(t *testing.T) {
 	}
 }
 
+// Such an fsync counts as a hang at first. The limit must learn, or no election would ever end.
+func TestWritesGoOnWithFsyncsOfManySeconds(t *testing.T) {
+	everyDisk := []process.ID{1, 2, 3}
+	for _, i := range []incident{
+		{fsync: 4 * time.Second, every: 1, slow: everyDisk, down: 1},
+		{fsync: 4 * time.Second, every: 1, slow: everyDisk},
+		{fsync: 4 * time.Second, every: 1, slow: everyDisk, down: 3, restarts: 2},
+		{fsync: 4 * time.Second, every: 3, slow: everyDisk, down: 1},
+		{fsync: 4 * time.Second, every: 1, slow: []process.ID{2}, down: 3},
+		{fsync: 10 * time.Second, every: 1, slow: everyDisk, down: 3, bytes: 10 * kB},
+	} {
+		t.Run(i.String(), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				const noLimit = 0
+				c := onDisks(t, noLimit, noLimit, noLimit)
+				i.begin(c)
+				require.LessOrEqual(t, i.longestWrite(t, c, 2*settlingWrites), settlingFsyncs*i.fsync)
+				require.LessOrEqual(t, i.longestWrite(t, c, judgedWrites), mostFsyncs*i.fsync)
+			})
+		})
+	}
+}
+
+func TestAHungLeaderIsReplacedAsSoonAfterSlowFsyncs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const noLimit = 0
+		c := onDisks(t, noLimit, noLimit, noLimit)
+		i := incident{fsync: 10 * time.Second, every: 1, slow: c.Processes()}
+		i.begin(c)
+		i.longestWrite(t, c, 2*settlingWrites)
+		for _, id := range c.Processes() {
+			c.DelayFsyncs(id, 0, 1)
+		}
+		<-time.After(2 * i.fsync)
+		leader := c.AwaitLeader()
+		follower := leader%3 + 1
+		c.StallDisk(leader)
+		defer c.ResumeDisk(leader)
+		for range 40 {
+			c.Broadcast(follower, nil)
+			<-time.After(100 * time.Millisecond)
+		}
+		require.NotEqual(t, leader, c.Node(follower).Leader())
+	})
+}
+
 // The election amends the open values. The first amendment of a directory takes two further fsyncs.
 func TestAnElectionWithOpenValuesEndsOnSlowFsyncs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
