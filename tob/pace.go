@@ -149,6 +149,7 @@ func (t *TOB) Met(p process.ID, told omega.Progress) {
 	o := t.peer(p)
 	if t.pipe(p) != nil {
 		o.chase, o.ground = chase{}, ground{}
+		t.beginComeback(o)
 	}
 	o.own.Value = ownChase{}
 	// A follower that counts votes may know the decisions of the leader's open instances first. A leader that
@@ -181,6 +182,8 @@ func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 		queued := min(t.next-min(t.next, max(c.From, 1)), register.Instance(queuedWindows*len(t.open)))
 		o.chase.follow(o.next, t.next-queued, o.feed != nil, false)
 		o.ground.follow(o.next, t.next, len(t.Configurations.All())-1)
+		t.followComeback(o)
+		t.switchThrottle()
 	} else if t.leader == t.self && (c.Target != nil || c.Learners != nil) {
 		// Without a pipe, only a change of the members asks for the sender's pace.
 		o.chase.follow(o.next, t.next, false, false)

@@ -45,7 +45,7 @@ func (t *TOB) takePaced(p *pacer, whose Whose, maxBytes int) register.Value {
 	if p.due != 0 && t.pool.Waits(t.clients) && t.halfSpent(p) && p.pauses(t.Pacing) {
 		return nil
 	}
-	if p == &t.pacing.proposals && t.pacing.long && t.crowded() {
+	if p == &t.pacing.proposals && (t.pacing.long && t.crowded() || t.rests()) {
 		return nil
 	}
 	batch := t.take(whose, maxBytes)

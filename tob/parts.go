@@ -36,8 +36,9 @@ type Parts struct {
 	// Backoff makes a leader pause in a duel (duel.go). It calls resume later, and the later, the more pauses
 	// came before. With nil, a leader always tries again at once.
 	Backoff func(pauses int, resume func())
-	// Pacing spreads batches and FORWARDs over a long round trip (pacing.go). The host must call Launch after
-	// each of its timers. With nil, they go at once while the window has room.
+	// Pacing spreads batches and FORWARDs over a long round trip (pacing.go), and times the leader's rests
+	// for a voter that catches up (throttle.go). The host must call Launch after each of its timers. With
+	// nil, they go at once while the window has room.
 	Pacing process.Monotonic
 	// Failover says that the leader may change at any moment, with decisions in flight (omega/failover). A
 	// process then pulls what it lacks at once after a change, and keeps a FORWARD that follows a gap.

@@ -1,0 +1,153 @@
+//go:build long
+
+package comeback_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/seasons/catalog"
+)
+
+const (
+	fullLink, freeLink = 20e6, 1e9 // In bits a second.
+	fullDisk           = 2e6       // In bytes a second.
+)
+
+func fullLinks(variant string) setting { return setting{variant: variant, link: fullLink} }
+
+func fullDisks(variant string) setting {
+	return setting{variant: variant, link: freeLink, disk: fullDisk}
+}
+
+// bySnapshot has so long a snapshot that the leader drops further history while the follower fetches it.
+func bySnapshot() setting { return setting{variant: catalog.Default, link: fullLink, snapshot: 16 << 20} }
+
+// downtime is how long the follower is away. With full disks, it must miss more than it can take at once.
+func (s setting) downtime() time.Duration {
+	if s.disk > 0 {
+		return 15 * time.Second
+	}
+	return 5 * time.Second
+}
+
+// catchUp restarts the follower, and returns the violation of CU1, or nil.
+func (c *scene) catchUp() error {
+	_, lacks := c.Node(late).Bounds()
+	away := c.restart(c.setting.downtime())
+	if c.setting.snapshot > 0 {
+		first, _ := c.Node(leader).Bounds()
+		require.Greater(c.t, first, lacks, "it needs a snapshot")
+		away += time.Duration(8*c.setting.snapshot) * time.Second / time.Duration(c.setting.link)
+	}
+	var ready bool
+	share := c.rate(func() { ready = c.readyWithin(5 * away) }) / c.usual
+	c.t.Logf("away for %v; the clients keep %.2f of their rate", away, share)
+	switch {
+	case !ready:
+		return fmt.Errorf("CU1 Catch-up: %v was away for %v, and is not ready after %v", late, away, 5*away)
+	case share < 0.5:
+		return fmt.Errorf("CU1 Catch-up: the clients keep only %.2f of their rate", share)
+	}
+	return nil
+}
+
+func (s setting) check(t *testing.T, name string) {
+	t.Helper()
+	t.Run(name, func(t *testing.T) {
+		s.play(t, func(c *scene) { require.NoError(c.t, c.catchUp()) })
+	})
+}
+
+// A variant with shared disks is not checked on full disks. Its decisions wait only for the shared ones,
+// which package nodetest cannot limit.
+func TestCU1HoldsInEachProductionVariant(t *testing.T) {
+	var known *catalog.Catalog
+	var checked []string
+	for _, e := range known.All() {
+		if known.Grade(e.Name).Grade != catalog.Production {
+			continue
+		}
+		checked = append(checked, e.Name)
+		fullLinks(e.Name).check(t, e.Name+"/links")
+		if s := fullDisks(e.Name); !s.composition(t).Disks {
+			s.check(t, e.Name+"/disks")
+		}
+	}
+	require.Subset(t, checked, []string{"paxos", "summer", catalog.Default})
+}
+
+func TestCU1HoldsInOtherClusters(t *testing.T) {
+	const v = catalog.Default
+	setting{variant: v, link: fullLink, processes: 5}.check(t, "five processes")
+	setting{variant: v, link: fullLink, roundTrip: 40 * time.Millisecond}.check(t, "far apart")
+	bySnapshot().check(t, "a snapshot on full links")
+	s := fullDisks(v)
+	s.snapshot = 8 << 20
+	s.check(t, "a snapshot on full disks")
+}
+
+func TestCU1FailsWithoutTheThrottle(t *testing.T) {
+	const v = catalog.Default
+	for _, s := range []setting{fullLinks(v), fullDisks(v), bySnapshot()} {
+		s.unthrottled = true
+		s.play(t, func(c *scene) { require.ErrorContains(c.t, c.catchUp(), "is not ready") })
+	}
+}
+
+// requireOwnPace holds the clients to the rate that the throttle would take from them.
+func (c *scene) requireOwnPace(free float64) {
+	rate := c.rate(func() { c.pass(10 * time.Second) })
+	require.Greater(c.t, rate, 0.9*free, "CU2 Own pace")
+}
+
+// The leader's link has room for what the thin line does not take.
+func TestCU2AThinLineSetsNoPace(t *testing.T) {
+	fullLinks(catalog.Default).play(t, func(c *scene) {
+		c.Limit(late, fullLink, fullLink/4)
+		c.restart(2 * time.Second)
+		c.pass(3 * time.Second)
+		c.requireOwnPace(1.5 * c.usual)
+	})
+}
+
+// The follower is quick enough for the throttle, but has not been away.
+func TestCU2ASlightlyThinnerLineSetsNoPace(t *testing.T) {
+	setting{variant: catalog.Default, link: fullLink}.play(t, func(c *scene) {
+		c.Limit(leader, freeLink, freeLink)
+		c.Limit(late, fullLink, fullLink*0.85)
+		c.pass(5 * time.Second)
+		c.requireOwnPace(2 * c.usual)
+	})
+}
+
+func TestCU2AHungDiskSetsNoPace(t *testing.T) {
+	fullDisks(catalog.Default).play(t, func(c *scene) {
+		c.restart(c.setting.downtime())
+		require.Less(c.t, c.rate(func() { c.pass(5 * time.Second) }), 0.8*c.usual, "the leader rests")
+		c.StallDisk(late)
+		defer c.ResumeDisk(late)
+		c.pass(4 * time.Second)
+		c.requireOwnPace(c.usual)
+	})
+}
+
+// The newcomer takes a third of the leader's link, as any follower would.
+func TestCU2ANonVoterSetsNoPace(t *testing.T) {
+	const newcomer process.ID = 4
+	fullLinks(catalog.Default).play(t, func(c *scene) {
+		c.Start(newcomer)
+		addresses := map[process.ID]string{newcomer: nodetest.Address(newcomer)}
+		_, err := c.Node(leader).Edit(c.t.Context(),
+			node.Edit{Learn: []process.ID{newcomer}, Addresses: addresses})
+		require.NoError(c.t, err)
+		c.pass(5 * time.Second)
+		c.requireOwnPace(c.usual * 2 / 3)
+	})
+}

@@ -1,0 +1,203 @@
+package tob
+
+import (
+	"slices"
+	"time"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+// A load that fills the leader's link or the disks leaves nothing for a catch-up. A voter that returns then
+// delivers old instances just as fast as the others decide new ones, and stays behind for ever. So the leader
+// throttles its proposals, by one rule:
+//
+//	The leader rests for two fifths of the time, while that lets a returning voter catch up.
+//
+// During a rest, no instance is open, and the voter has the link to itself. The leader rests by the clock,
+// and never waits for the voter. So the clients keep three fifths of the time, whatever the voter does. The
+// voter's deliveries could not time the proposals, because a busy disk lets them come in lumps, many seconds
+// apart. And a leader that works without a limit between its rests always sees how fast it could decide.
+//
+// The type comeback finds out whether the rests help. They are only for a voter that has been away. A
+// follower that falls behind while it is in touch is slower than the others, and must not set their pace.
+//
+// There is no throttle where followers pass WRITEs on (Parts.Upstream). Such a season routes around a
+// follower by its lag, and rests would hide that lag.
+
+const (
+	// The leader owes restParts of rest for workParts of time with open proposals. All idle time is rest, so
+	// a light load is never held back.
+	restParts, workParts = 2, 3
+	// shortestRest is how much the leader owes before it stops. Each stop empties its pipeline.
+	shortestRest = 100 * time.Millisecond
+	// longestRest bounds the pause that clients see after a window that has taken many seconds.
+	longestRest = 2 * time.Second
+	// lumpBytes is how much a voter may deliver at once. It takes a whole feed, and then waits for its disk.
+	lumpBytes = feedBytes * 3 / 2
+)
+
+// comeback follows a process from its return until it has caught up. The leader rests for it while three
+// conditions hold. Each compares the bytes that the process delivers with those that are decided meanwhile.
+//
+//   - It is fast enough. It delivers three bytes for four, which become five for four with the rests. A
+//     follower on a thin line does not, nor does one whose disk is slow or hangs.
+//   - It needs the rests. It delivers fewer than five bytes for two.
+//   - It is not overdue. At five for four, it has caught up once four times its greatest lag is decided. A
+//     distant follower may never seem to have caught up, because its heartbeats are out of date.
+type comeback struct {
+	underway bool
+	// moves says that the process has begun to deliver. The time before shows nothing about its speed: it
+	// waits for a feed, or fetches a snapshot.
+	moves bool
+	// The first two conditions hold while these sums of bytes are positive. Both are bounded, so that they
+	// follow a change of speed.
+	speed, need int64
+	greatestLag int64
+	throttled   int64 // The bytes that were decided for its sake between rests.
+
+	// These are from the last heartbeat.
+	next    register.Instance // Its nextBatch, 0 before the first heartbeat.
+	decided int64             // The own odometer.
+}
+
+// helped reports whether the conditions hold.
+func (c *comeback) helped() bool {
+	return c.speed > 0 && c.need > 0 && c.throttled < 4*c.greatestLag
+}
+
+// count takes the bytes between two heartbeats. Update is the length of an UPDATE. The process may fall short
+// by so much before it needs rests, because it delivers nothing while one arrives.
+func (c *comeback) count(delivered, decided, update int64, withRests bool) {
+	due := decided * 3 / 4
+	if withRests {
+		due = decided * 5 / 4
+		c.throttled += decided
+	}
+	c.speed = min(max(c.speed+delivered-due, -lumpBytes), lumpBytes)
+	c.need = min(max(c.need+decided*5/2-delivered, -update), lumpBytes)
+}
+
+// beginComeback hears that a process is in touch again. An unfinished comeback goes on, because a process
+// loses touch whenever it waits for its disk. What was decided in its absence says nothing about its speed.
+func (t *TOB) beginComeback(o *peer) {
+	if t.Pacing == nil || t.Upstream != nil {
+		return
+	}
+	c := &o.comeback.Value
+	if !c.underway {
+		*c = comeback{underway: true, need: -int64(t.Limits.Update)}
+	}
+	c.decided = t.throttle.Value.odometer.last.bytes
+}
+
+// followComeback follows a regular heartbeat that has come through a pipe. A follower does so too, because it
+// may lead next.
+func (t *TOB) followComeback(o *peer) {
+	c, meter := &o.comeback.Value, &t.throttle.Value.odometer
+	if !c.underway {
+		return
+	}
+	if t.isBack(o) {
+		*c = comeback{}
+		return
+	}
+	reached := meter.before(o.next)
+	if c.moves {
+		withRests := c.helped() && t.throttle.Value.rested
+		c.count(reached-meter.before(c.next), meter.last.bytes-c.decided, int64(t.Limits.Update), withRests)
+	}
+	c.moves = c.moves || c.next != 0 && o.next > c.next
+	c.next, c.decided = o.next, meter.last.bytes
+	c.greatestLag = max(c.greatestLag, c.decided-reached)
+}
+
+// isBack reports whether a process has caught up. Its disk must have done so too, which its checkpoints show.
+// Deliveries may be 16 MiB ahead of the disk, and a full load would never let that backlog shrink. The
+// process would vote seconds late, and lose touch again and again.
+func (t *TOB) isBack(o *peer) bool {
+	meter := &t.throttle.Value.odometer
+	delivered := o.next >= t.next || o.chase.pace == Abreast && len(o.ground.goals) < goalBeats
+	unstored := meter.before(t.checkpoint.durable) - meter.before(o.durable)
+	return delivered && unstored <= int64(t.Limits.Update)
+}
+
+// throttle is the leader's account of work and rest.
+type throttle struct {
+	odometer odometer
+	on       bool // Some voter is helped. The fields below are zero otherwise.
+
+	owed    time.Duration // The rest that is due.
+	counted time.Duration // The time up to which it is counted.
+	working bool          // The leader has worked since then.
+	stopped bool          // The leader takes no batch before it owes nothing.
+	rested  bool          // A rest has begun since the throttle is on.
+	alarm   bool          // A timer is set for the end of the rest.
+}
+
+// helps reports whether this process leads, and rests for some voter.
+func (t *TOB) helps() bool {
+	helped := func(p process.ID) bool {
+		o := t.peers[p]
+		return o != nil && o.comeback.Value.helped() && t.hears(p)
+	}
+	return t.leader == t.self && slices.ContainsFunc(t.Configurations.view.Value.latest.Members, helped)
+}
+
+// switchThrottle follows each regular heartbeat. While the throttle is on, it also precedes each batch,
+// because the last heartbeat of a voter may have come.
+func (t *TOB) switchThrottle() {
+	s := &t.throttle.Value
+	switch on := t.helps(); {
+	case on && !s.on:
+		s.on, s.counted = true, t.Pacing.Now()
+	case !on && s.on:
+		*s = throttle{odometer: s.odometer}
+	}
+}
+
+// countRest brings the account up to date. It ends each turn.
+func (t *TOB) countRest() {
+	s := &t.throttle.Value
+	if !s.on {
+		return
+	}
+	now := t.Pacing.Now()
+	if passed := now - s.counted; s.working {
+		s.owed = min(s.owed+passed*restParts/workParts, longestRest)
+	} else {
+		s.owed = max(s.owed-passed, 0)
+	}
+	s.counted, s.working = now, len(t.open) > 0 || t.SendValues && t.sendsDecisions()
+	s.stopped = s.owed >= shortestRest || s.stopped && s.owed > 0
+}
+
+// sendsDecisions reports whether decisions are still on their way to each follower that keeps up. Where they
+// carry the values, they are what fills the link, and no proposal stays open meanwhile.
+func (t *TOB) sendsDecisions() (sends bool) {
+	for _, p := range t.Configurations.view.Value.latest.Members {
+		switch o := t.peer(p); {
+		case p == t.self, !t.hears(p), o.comeback.Value.underway, len(o.ground.goals) >= trailBeats:
+		case o.next >= t.next:
+			return false
+		default:
+			sends = true
+		}
+	}
+	return sends
+}
+
+// rests reports whether the next batch must wait. A turn follows when the rest ends.
+func (t *TOB) rests() bool {
+	s := &t.throttle.Value
+	if !s.on {
+		return false
+	}
+	t.switchThrottle()
+	t.countRest()
+	if s.stopped && !s.working && !s.alarm {
+		s.rested, s.alarm = true, true
+		t.Pacing.After(s.owed, func() { s.alarm = false })
+	}
+	return s.stopped
+}
