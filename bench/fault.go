@@ -76,6 +76,16 @@ type Outage struct {
 	// After.Gap is Open, and the deliveries are not compared.
 	Before Window `json:"before"`
 	After  Window `json:"after"`
+	// Returns are those of a rolling restart with a Bandwidth, in their order.
+	Returns []Return `json:"returns,omitempty"`
+}
+
+// Return is how a member came back in a rolling restart.
+type Return struct {
+	Down    float64 `json:"downSeconds"`    // From its end until it was open again.
+	CatchUp float64 `json:"catchUpSeconds"` // From then until it had caught up.
+	// Behind says that it still lagged after CatchUp. The rolling restart has then ended.
+	Behind bool `json:"behind,omitempty"`
 }
 
 // final reports whether the client has given up. The outage may be nil.

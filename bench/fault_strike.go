@@ -131,7 +131,7 @@ func (c *cluster) strike(ctx context.Context, o *Outage, window time.Duration) (
 	case PauseAll:
 		return stutter(ctx, c.children, pauseStopped, window)
 	case Roll:
-		return c.roll(ctx, leader, window)
+		return c.roll(ctx, o, window)
 	case CrashLoop:
 		for begun := time.Now(); err == nil && time.Since(begun) < window; {
 			err = cmp.Or(c.crashFor(ctx, 0, o.Leader), wait.For(ctx, stutterPeriod))
@@ -198,61 +198,6 @@ func stutter(ctx context.Context, children []*remote, stopped, window time.Durat
 		}
 	}
 	return nil
-}
-
-// roll restarts all members in turn, the leader first. Each has an equal share of the window, or the time
-// that it needs to catch up.
-func (c *cluster) roll(ctx context.Context, leader *remote, window time.Duration) error {
-	begun, n := time.Now(), len(c.children)
-	first := slices.Index(c.children, leader)
-	for i := range n {
-		member := (first + i) % n
-		if _, err := c.takeovers(ctx); err != nil {
-			return err
-		}
-		if err := c.keepCosts(ctx, c.children[member]); err != nil {
-			return err
-		}
-		if err := c.children[member].terminate(ctx); err != nil {
-			return err
-		}
-		if err := c.restart(ctx, member); err != nil {
-			return err
-		}
-		if err := c.awaitCaughtUp(ctx, member); err != nil {
-			return err
-		}
-		if err := wait.For(ctx, window*time.Duration(i+1)/time.Duration(n)-time.Since(begun)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// awaitCaughtUp waits until all members have one leader, and a member has applied what any had at the call.
-// A member without storage must also have its vote back.
-func (c *cluster) awaitCaughtUp(ctx context.Context, member int) error {
-	what := "the return of " + idOf(member).String()
-	ctx, cancel := within(ctx, what, stallTime)
-	defer cancel()
-	var goal uint64
-	for first := true; ; first = false {
-		replies, err := c.ask(ctx, what, 0, func(*remote) request { return request{Do: doLeader} })
-		if err != nil {
-			return err
-		}
-		for _, r := range replies {
-			if first {
-				goal = max(goal, r.Applied)
-			}
-		}
-		if commonLeader(replies) != 0 && replies[member].Applied >= goal && !replies[member].Unready {
-			return nil
-		}
-		if err := wait.For(ctx, lookAgain); err != nil {
-			return err
-		}
-	}
 }
 
 // startBusy starts the programs of Config.Busy. The caller calls stop, also after a failure.

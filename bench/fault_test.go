@@ -92,6 +92,23 @@ func TestFaultTable(t *testing.T) {
 	require.Contains(t, out.String(), `"fault":"limp"`)
 }
 
+func TestTheTableOfARollOnFullLinksHasTheCatchUp(t *testing.T) {
+	r := faultReport()
+	r.Points = r.Points[2:]
+	for i := range r.Points {
+		p := &r.Points[i]
+		p.Fault, p.Bandwidth = Roll, 20e6
+		for k, repetition := range p.Repetitions {
+			repetition.Outage.Returns = []Return{{Down: 1, CatchUp: 1}, {Down: 2, CatchUp: float64(5 + k)}}
+		}
+	}
+	r.Points[1].Repetitions[0].Outage.Returns[1].Behind = true
+	var out strings.Builder
+	require.NoError(t, r.Table(&out))
+	require.Regexp(t, `fall\+spring.* 6.0 s, after 2.0 s down`, out.String())
+	require.Regexp(t, `other.* never in 1 of 3, after 2.0 s down`, out.String())
+}
+
 func TestFaultPicture(t *testing.T) {
 	dir := t.TempDir()
 	require.NoError(t, faultReport().Draw(dir, plot.Style{}))
