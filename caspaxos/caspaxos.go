@@ -42,7 +42,8 @@ type Parts struct {
 	// Kept is how many messages wait for a process: see retransmit.Links.
 	Kept func(by process.ID) int
 	// Watch is called with each state that a copy of this process accepts; it may be nil. The state may
-	// never be acknowledged.
+	// never be acknowledged. At a proposer that is no acceptor, it is called with ∅ for each key of a
+	// collection.
 	Watch func(key string, s State)
 	// Configured is called with each configuration that this process takes over; it may be nil.
 	Configured func(c Configuration)

@@ -289,12 +289,14 @@ func (b *burial) ended(o Outcome) {
 	}
 }
 
-// bury is x → x, except that it makes a tombstone of ∅. So copies that have only promised a round can be
-// removed, too.
-type bury struct{}
+// bury is x → x, except that it is written also to a register that holds ∅. That makes a tombstone, so copies
+// that have only promised a round can be removed, too. The tombstone has no mark: see State.Deleted.
+type bury struct{ Read }
 
-// Apply changes only ∅.
-func (bury) Apply(s State) Next { return Next{Changes: s.Version == 0} }
+func buries(r request) bool {
+	_, is := r.change.(bury)
+	return is
+}
 
 // advance is step (b): all proposers must forget the keys, and get older.
 func (c *collector) advance() {
@@ -349,6 +351,9 @@ func (p *CASPaxos) onAdvance(from process.ID, m Advance) (accepted bool) {
 	p.collector.hear(from)
 	var except []string
 	for _, key := range m.Keys {
+		if p.parts.Watch != nil && !has(p.acceptors, p.self) { // An acceptor has seen the tombstone.
+			p.parts.Watch(key, State{})
+		}
 		c := p.table.find(key)
 		if c == nil {
 			continue

@@ -238,12 +238,12 @@ func (o *operation) accept(s State) {
 	case next.Version != s.Version:
 		next.marks = s.withMark(mark{o.part.self, round.Incarnation})
 		o.attempts = append(o.attempts, attempt{round.Incarnation, outcomes})
-	case s.Version == 0 && len(o.attempts) == 0:
+	case s.Version == 0 && len(o.attempts) == 0 && !slices.ContainsFunc(o.requests, buries):
 		o.endUnwritten(outcomes)
 		return
 	case s.Version == 0:
 		// Another proposer may still find an attempt at some acceptor. A tombstone in a higher round
-		// prevents it.
+		// prevents it. A burial needs that tombstone too.
 		next.Version = round.Number
 	}
 	o.write(next, outcomes, round)
@@ -290,6 +290,8 @@ func (o *operation) apply(c Change, s State, round register.Round) (State, Outco
 	s = State{Version: version, Exists: n.Exists, marks: s.marks}
 	if n.Exists {
 		s.Value = n.Value
+	} else if len(s.marks) == 0 { // The later changes of this round must see that it is Deleted.
+		s.marks = []mark{{o.part.self, round.Incarnation}}
 	}
 	return s, Outcome{Status: Done, State: s, Result: n.Result}
 }

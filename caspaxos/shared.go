@@ -72,6 +72,7 @@ func (w within) Apply(s State) Next {
 			entries = slices.Insert(entries, i, entry{w.key, next})
 		}
 	case found:
+		next.marks = []mark{{}} // It is only the outcome, and must count as Deleted.
 		entries = slices.Delete(entries, i, i+1)
 	}
 	return Next{

@@ -114,8 +114,8 @@ func (c *collector) needsNoLook(of *cell) bool {
 func (o *operation) mayBuryValue() bool {
 	doubtful := exists(o.cell.value)
 	for _, r := range o.requests {
-		b, buries := r.client.(*burial)
-		if !buries || b.asked {
+		b, is := r.client.(*burial)
+		if !is || b.asked {
 			return false
 		}
 		doubtful = doubtful || b.cached

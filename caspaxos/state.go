@@ -33,6 +33,10 @@ type mark struct {
 	turn process.Incarnation
 }
 
+// Deleted reports whether the state is the tombstone of a deletion. Other tombstones only replace ∅, as
+// before the collection of a promise. No change has made those, so they have no marks.
+func (s State) Deleted() bool { return !s.Exists && len(s.marks) > 0 }
+
 // Mark is the turn of the last accept of p whose changes are in the state, 0 if there is none. A turn is the
 // Incarnation of that accept's round.
 func (s State) Mark(p process.ID) process.Incarnation {

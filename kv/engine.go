@@ -25,13 +25,14 @@ type Engine interface {
 	//
 	// Any goroutine may call f, more than once and with different items, so f must have no side effects.
 	//
-	// The error is that of ctx, or says why the outcome is unknown or why the engine cannot serve.
+	// The error is that of ctx, or says why the outcome is unknown or why the engine cannot serve. Once ctx
+	// has ended, the engine stops calling f. What an earlier call has returned may still take effect.
 	Change(ctx context.Context, key string, f func(Item) (next Item, result any)) (Item, any, error)
 
 	// Begin starts a Change, or a Read if f is nil, and need not wait for its end. Changes of one key take
 	// effect in the order of the calls, if each call returned before the next one. The function end waits
 	// for the operation, and returns the results of Change or Read. It is called at most once. Without
-	// that call the operation continues all the same.
+	// that call the operation continues all the same, until ctx ends.
 	Begin(
 		ctx context.Context, key string, f func(Item) (next Item, result any),
 	) (end func() (Item, any, error))
@@ -47,6 +48,8 @@ type Engine interface {
 
 	// Watch calls see with each item that this process's copy holds, and later with each item that the
 	// copy accepts, decided or not. Keys come in any order. Versions of one key may repeat, or come late.
+	// An engine that forgets the version of a deleted key reports the deletion first, or else the zero Item.
+	//
 	// Watch is called once, before the engine serves. Neither Watch nor see may block. The engine may
 	// hold locks while it calls see, so see must not call the engine.
 	Watch(see func(key string, item Item))

@@ -50,26 +50,24 @@ func (x *Expiry) Observe(key string) *Observer {
 	return o
 }
 
-// note tells the observers of a key of an item that this process has seen.
-func (all *observers) note(key string, item Item) {
+// unseen is the version of a change that the engine forgets although this process has not seen it.
+const unseen = math.MaxUint64
+
+// note tells the observers of a key of one of its versions. That of a deletion also shows that it has existed.
+func (all *observers) note(key string, version uint64) {
 	if all.keys.Load() == 0 {
-		return
-	}
-	// Only with a Transactor does a missing item prove that the key has existed. Registers also write one
-	// when they clean up after a command that has changed nothing.
-	if _, proves := all.engine.(Transactor); !item.Exists && !proves {
 		return
 	}
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	for _, o := range all.byKey[key] {
-		o.newest.Store(max(o.newest.Load(), item.Version))
+		o.newest.Store(max(o.newest.Load(), version))
 	}
 }
 
 // ExistedAfter reports whether this process has seen that the key existed in a later version than the given
-// one. It also reports true if it can no longer rule that out: after Stop, and after the count of an engine's
-// method Skips() uint64 has risen.
+// one. It also reports true if it can no longer rule that out: after Stop, after Engine.Watch has reported
+// the zero Item, and after the count of an engine's method Skips() uint64 has risen.
 func (o *Observer) ExistedAfter(version uint64) bool {
 	return o.newest.Load() > version || o.all.skips() != o.skips
 }
@@ -79,7 +77,7 @@ func (o *Observer) Stop() {
 	all := o.all
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	o.newest.Store(math.MaxUint64)
+	o.newest.Store(unseen)
 	others := slices.DeleteFunc(all.byKey[o.key], func(other *Observer) bool { return other == o })
 	if len(others) > 0 {
 		all.byKey[o.key] = others

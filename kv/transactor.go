@@ -34,7 +34,7 @@ type Step struct {
 	// Change is the function of ChangeAll. It is nil for a read.
 	Change func([]Item) (next []Item, result any)
 	// Blind says that Change ignores its items, and puts a value at each key. An engine may then pass zero
-	// items, and need not retry the step when another process has changed a key.
+	// items, so that the values before the step cost neither memory nor work.
 	Blind bool
 }
 

@@ -80,3 +80,25 @@ func TestABufferIsFreeWhileItsChangeWaits(t *testing.T) {
 		require.Equal(t, "value", string(o.State.Value))
 	}
 }
+
+// Without a quorum a change waits. It must not overwrite what others write after its caller has given up.
+func TestAChangeEndsWithItsCaller(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	c.close(2, 3)
+	r, late := c.running[1], caspaxos.Set{Value: []byte("late")}
+	ctx, cancel := context.WithCancel(c.ctx)
+	awaited, unawaited := r.Begin(ctx, "k", late), r.Begin(ctx, "k", late)
+	require.NoError(t, r.Submit(ctx, "submitted", late, nil))
+	cancel()
+	_, err := awaited()
+	require.ErrorIs(t, err, context.Canceled)
+
+	c.open(2)
+	for key, exists := range map[string]bool{"k": false, "submitted": true} {
+		o, err := r.Change(c.ctx, key, caspaxos.Read{})
+		require.NoError(t, err)
+		require.Equal(t, exists, o.State.Exists, key)
+	}
+	_, err = unawaited()
+	require.ErrorIs(t, err, context.Canceled, "a change that was left out is no success")
+}

@@ -88,8 +88,8 @@ type engine struct {
 	monitor *metrics.Monitor
 	// members carries out PAXON.MEMBERS. It is nil if the members never change.
 	members func(ctx context.Context, args []string) ([]string, error)
-	// awaitFounding is node.Node.AwaitFounding.
-	awaitFounding func(ctx context.Context) error
+	// await waits until the process can begin a write.
+	await func(ctx context.Context) error
 }
 
 // openEngine starts the engine.
@@ -108,7 +108,7 @@ func (p *Process) openEngine(c Config) (engine, error) {
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{e, e, e.Node(), e.Monitor(), orderedMembers{e.Node()}.run, e.Node().AwaitFounding}, nil
+		return engine{e, e, e.Node(), e.Monitor(), orderedMembers{e.Node()}.run, e.Node().AwaitLeader}, nil
 	}
 	r, err := node.OpenRegisters(ofRegisters)
 	if err != nil {

@@ -86,7 +86,7 @@ func Open(config Config) (_ *Process, err error) {
 	p.running.Go(func() { handover.Run(p.base, p.engine.peers, expiry, p.log, func() { close(asked) }) })
 	<-asked
 	serving.Engine, serving.Expiry, serving.Commands = p.engine.Engine, expiry, p.engine.commands()
-	serving.ReadOnly, serving.Await = p.engine.monitor.Gone, p.engine.awaitFounding
+	serving.ReadOnly, serving.Await = p.engine.monitor.Gone, p.engine.await
 	p.backups = newBackups(config, p.engine, expiry)
 	serving.Commands = append(serving.Commands, p.backups.commands(p.base, &p.running)...)
 	if p.server, err = redis.Listen(serving); err != nil {

@@ -12,8 +12,11 @@
 //
 // The function of a change cannot be sent to other processes. So it runs on the local items, and the command
 // has the versions that it has read and the items to write. The replicas apply the command if these versions
-// are still current. Otherwise the function runs again. A blind write reads nothing, and is never retried by
-// itself. For a long value the command has only the bytes that differ.
+// are still current. Otherwise the function runs again. For a long value the command has only the bytes that
+// differ.
+//
+// A blind write names its versions too, so a command that arrives late overwrites no later change. No command
+// is made while the process knows no leader, nor for a caller whose context has ended.
 //
 // Without a conflict a change takes one broadcast. A read takes one round trip to a quorum and no fsync.
 //

@@ -1,7 +1,9 @@
 package redis
 
 import (
+	"bytes"
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -51,7 +53,7 @@ type call struct {
 	longest int      // Bytes of the longest of them.
 	keys    [][]byte // The arguments that are keys.
 	key     string   // The only key, if single.
-	single  bool     // The command has exactly one key.
+	single  bool     // The command has exactly one key, which it may repeat.
 	alone   bool     // The client sent no other command with it.
 	err     error
 	hint    string // For an unknown command: which engine has it. It is empty if none does.
@@ -110,7 +112,7 @@ func (s *Server) find(c *client, q request) *call {
 	}
 	found.keys = d.keys(args)
 	found.err = found.checkKeys()
-	if found.err == nil && len(found.keys) == 1 {
+	if found.err == nil && found.hasOneKey() {
 		found.key, found.single = string(found.keys[0]), true
 	}
 	return found
@@ -135,7 +137,17 @@ func (c *call) checkKeys() error {
 // splits reports whether the call would be one operation of the engine for each of several keys. A
 // transaction and WATCH never are: they refuse a second key themselves.
 func (c *call) splits() bool {
-	return len(c.keys) > 1 && c.server.transactor == nil && c.multi == nil && c.command.name != "watch"
+	return len(c.keys) > 1 && !c.hasOneKey() && c.server.transactor == nil && c.multi == nil &&
+		c.command.name != "watch"
+}
+
+// hasOneKey reports whether the call is one operation on one key. A kv.Transactor takes a repeated key by
+// itself.
+func (c *call) hasOneKey() bool {
+	if len(c.keys) <= 1 || c.server.transactor != nil {
+		return len(c.keys) == 1
+	}
+	return !slices.ContainsFunc(c.keys, func(key []byte) bool { return !bytes.Equal(key, c.keys[0]) })
 }
 
 // keys returns the arguments that are keys.

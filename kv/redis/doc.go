@@ -71,7 +71,7 @@ package redis
 // A kv.Transactor keeps the order between keys by itself. So consecutive commands on any keys are in flight
 // together, as the steps of one pipeline.
 //
-// A command with an unknown outcome may still take effect after those that follow it.
+// A command with an unknown outcome may still take effect after those that follow it, on other keys.
 //
 // After PAXON.ORDER KEY, commands take effect as if each key had a connection of its own. They are still
 // answered in order. A command with several keys or none, such as PING, takes effect after all commands
@@ -104,8 +104,8 @@ package redis
 //   - With Config.SplitCommands, the members of a large sorted set are spread over registers (sorted_set.go).
 //     Each changes by itself, and a range of them is no snapshot. While the key is being deleted, a read may
 //     return members that were deleted before.
-//   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as changed
-//     only if the engine still has its version, or a kv.Observer of this process has noticed it.
+//   - WATCH compares versions. For a missing key it also asks a kv.Observer, because the engine forgets the
+//     version of a deletion. If that cannot rule out a change, EXEC aborts although the key stayed missing.
 //   - KEYS and SCAN delete at most Limits.Pipeline keys whose TTL has passed. They leave out further ones if
 //     a kv.ItemLister shows their items, and list them otherwise.
 //   - CLIENT TRACKING tells a client to forget each answer at once. Another process may change the key, and

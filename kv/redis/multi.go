@@ -151,6 +151,9 @@ func (c *call) exec() error {
 		return c.answers(t.calls)
 	}
 	switch {
+	case s.watched.broken():
+		c.then = func() error { return answer(nil) }
+		return nil
 	case len(s.keys) == 0:
 		c.then = func() error { return answer([]result{}) }
 		return nil

@@ -128,28 +128,9 @@ func (c *client) carryOut() error {
 	ctx, cancel := context.WithDeadline(c.base, b.deadline)
 	defer cancel()
 	c.begun = len(c.out)
-	for _, one := range b.calls {
-		one.ctx, one.began = ctx, now
-		if one.err == nil {
-			one.err = one.refused()
-		}
-		if one.err == nil {
-			one.err = one.command.run(one)
-		}
-	}
-	alone := len(b.calls) == 1 && c.in.in.Buffered() == 0 && c.ahead == nil
-	for i, one := range b.calls {
-		one.alone = alone
-		if one.err == nil && one.then != nil {
-			one.err = one.finish()
-		}
-		if err := c.settle(one, one.err); err != nil {
-			return err
-		}
-		if c.forget(one); c.tracking.on && c.collect() != nil {
-			return c.late.failed
-		}
-		b.calls[i] = nil // Frees the values that the call holds for its answer.
+	c.beginAll(ctx, now)
+	if err := c.answerAll(); err != nil {
+		return err
 	}
 	c.assistExpiry(ctx)
 	if b.waited+time.Since(now) > patience { // These answers must not also wait with the next command.
@@ -158,20 +139,70 @@ func (c *client) carryOut() error {
 	return nil
 }
 
-// refused follows Config.ReadOnly and Await. MISCONF is the code of Redis for a server that cannot save.
-func (c *call) refused() error {
-	writes := func(one *call) bool { return one.command.write }
-	config, t := &c.server.config, c.transaction
-	if !writes(c) && (t == nil || !slices.ContainsFunc(t.calls, writes)) {
-		return nil
+// beginAll begins the commands of the batch. None overtakes a write that has waited in vain (KR1).
+func (c *client) beginAll(ctx context.Context, now time.Time) {
+	stuck := false
+	for _, one := range c.batch.calls {
+		one.ctx, one.began = ctx, now
+		if one.err == nil && stuck {
+			one.err = errNotBegun
+		}
+		if one.err == nil && one.writes() {
+			if one.err = c.server.readOnly(); one.err == nil {
+				one.err = c.server.await(ctx)
+				stuck = one.err != nil
+			}
+		}
+		if one.err == nil {
+			one.err = one.command.run(one)
+		}
 	}
-	if config.ReadOnly != nil {
-		if err := config.ReadOnly(); err != nil {
+	c.overdue = c.overdue || stuck
+}
+
+// answerAll waits for the commands of the batch, and appends their answers. It goes on after an answer could
+// not be written: the engine would drop the other changes of a client that has sent them and left.
+func (c *client) answerAll() (failed error) {
+	b := &c.batch
+	alone := len(b.calls) == 1 && c.in.in.Buffered() == 0 && c.ahead == nil
+	for i, one := range b.calls {
+		one.alone = alone
+		if one.err == nil && one.then != nil {
+			one.err = one.finish()
+		}
+		if failed == nil {
+			failed = c.settle(one, one.err)
+		}
+		if c.forget(one); failed == nil && c.tracking.on {
+			failed = c.collect()
+		}
+		if failed != nil {
+			c.out, c.begun, c.room = c.out[:0], 0, room{}
+		}
+		b.calls[i] = nil // Frees the values that the call holds for its answer.
+	}
+	return failed
+}
+
+// writes reports whether a command, or one of its transaction, may change a key.
+func (c *call) writes() bool {
+	return c.command.write || c.transaction != nil && slices.ContainsFunc(c.transaction.calls, (*call).writes)
+}
+
+// readOnly follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.
+func (s *Server) readOnly() error {
+	if s.config.ReadOnly != nil {
+		if err := s.config.ReadOnly(); err != nil {
 			return replyError("MISCONF " + err.Error())
 		}
 	}
-	if config.Await != nil {
-		if err := config.Await(c.ctx); err != nil {
+	return nil
+}
+
+// await follows Config.Await.
+func (s *Server) await(ctx context.Context) error {
+	if s.config.Await != nil {
+		if err := s.config.Await(ctx); err != nil {
 			return replyError("ERR not carried out: " + err.Error())
 		}
 	}

@@ -394,7 +394,7 @@ func TestTogether(t *testing.T) {
 		"several keys are alone": {"KEY", "SET a b\r\nDEL a b\r\nSET c d\r\nPING\r\n", 1},
 		"no key is alone":        {"KEY", "SET a b\r\nPING\r\nSET c d\r\n", 1},
 		"but for one of several": {"KEY", "SET a b\r\nDEL c\r\nSET d e\r\nPING\r\n", 3},
-		"keys of one command":    {"CONNECTION", "DEL " + strings.Repeat("a ", 50) + "\r\n", 20},
+		"keys of one command":    {"CONNECTION", "DEL " + strings.Repeat("a b ", 25) + "\r\n", 20},
 	} {
 		t.Run(name, func(t *testing.T) {
 			engine := newHeld()

@@ -1,8 +1,10 @@
 package redis_test
 
 import (
+	"context"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	goredis "github.com/redis/go-redis/v9"
@@ -85,7 +87,7 @@ func TestCommandsOnSeveralKeysAreAtomicOrRefused(t *testing.T) {
 	splitting := talk(t, start(t, nil))
 	require.Equal(t, "+OK", refusing("MSET a 0"))
 	for _, command := range []string{
-		"MSET a 1 b 2", "MGET a b", "EXISTS a b", "TOUCH a b", "EXISTS a a", "DEL a b", "UNLINK a b",
+		"MSET a 1 b 2", "MGET a b", "EXISTS a b", "TOUCH a b", "EXISTS a a b", "DEL a b", "UNLINK a b",
 	} {
 		assertNamesTheWaysOut(t, refusing(command), "-CROSSSLOT ")
 		answer := atomic(command)
@@ -100,6 +102,40 @@ func TestCommandsOnSeveralKeysAreAtomicOrRefused(t *testing.T) {
 	assert.Equal(t, "+OK", refusing("MULTI"))
 	assert.Equal(t, "+QUEUED", refusing("EXISTS a a"))
 	assert.Equal(t, "*1 :2", refusing("EXEC"))
+}
+
+// tallying counts the operations of an engine.
+type tallying struct {
+	kv.Engine
+	begun atomic.Int64
+}
+
+func (c *tallying) Begin(
+	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
+) (end func() (kv.Item, any, error)) {
+	c.begun.Add(1)
+	return c.Engine.Begin(ctx, key, f)
+}
+
+// Each command must be one operation of the engine. Otherwise another client could come between.
+func TestARepeatedKeyIsOneKey(t *testing.T) {
+	for _, splits := range []bool{false, true} {
+		engine := &tallying{Engine: kvtest.NewMemory()}
+		server := start(t, func(c *redis.Config) { c.Engine, c.SplitCommands = engine, splits })
+		ask := talk(t, server)
+		for _, c := range [][2]string{
+			{"MSET k 1 k 2", "+OK"}, {"MGET k k", "*2 $1\r\n2 $1\r\n2"}, {"EXISTS k k k", ":3"},
+			{"TOUCH k k", ":2"}, {"DEL k k", ":1"}, {"DEL k k", ":0"},
+			{"SET k 1", "+OK"}, {"UNLINK k k", ":1"},
+		} {
+			assert.Equal(t, c[1], ask(c[0]), c[0])
+			assert.EqualValues(t, 1, engine.begun.Swap(0), c[0])
+		}
+		conn, in := raw(t, server)
+		write(t, conn, "SET k 1\r\nEXISTS k k\r\nDEL k k\r\nEXISTS k k\r\n")
+		assert.Equal(t, "+OK:2:1:0", line(t, in)+line(t, in)+line(t, in)+line(t, in))
+		assert.EqualValues(t, 4, engine.begun.Load())
+	}
 }
 
 func TestASortedSetIsSpreadOnlyWithSplitCommands(t *testing.T) {

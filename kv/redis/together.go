@@ -5,6 +5,7 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"paxon/kv"
@@ -107,9 +108,13 @@ func (s *Server) reading(keys []string) kv.Step {
 	}}
 }
 
-// reader returns a function that begins the read of the call's i-th key. With a kv.Transactor all these reads
-// are of one moment.
+// reader returns a function that begins the read of the call's i-th key. With a kv.Transactor, or if the key
+// is repeated, all these reads are of one moment.
 func (c *call) reader() func(i int) (end func() (current, error)) {
+	if c.single && len(c.keys) > 1 {
+		end := sync.OnceValues(c.beginRead(c.key))
+		return func(int) func() (current, error) { return end }
+	}
 	if !c.together() {
 		return func(i int) func() (current, error) { return c.beginRead(string(c.keys[i])) }
 	}

@@ -30,12 +30,22 @@ type watched struct {
 	// existed asks the observer whether the key has existed since. It is nil if the key was not missing.
 	// It keeps its first answer: when the engine retries EXEC, the observer may have seen the value of EXEC's
 	// own attempt.
-	existed func() bool
+	existed  func() bool
+	observer *kv.Observer // It is nil if the key was not missing.
+}
+
+// broken reports whether an observer knows already that EXEC must abort. That EXEC need not reach the engine,
+// where it would leave a register to collect. At a mere proposer, this collection would abort the next try.
+func (w *watches) broken() bool {
+	return w != nil && slices.ContainsFunc(w.keys, func(key string) bool {
+		found := w.found[key]
+		return found.observer != nil && found.observer.ExistedAfter(found.version)
+	})
 }
 
 // still reports whether a key is unchanged. A key that is missing again may have been set and deleted since.
-// Its version shows that to every process, until the engine forgets it. The observer shows it for longer, but
-// only if this process has seen the change.
+// Its version shows that to every process, until the engine forgets it. The observer shows it from then
+// on.
 func (w watched) still(cur current) bool {
 	switch {
 	case w.exists || cur.exists:
@@ -103,7 +113,7 @@ func (c *call) addWatches(keys []string, all []current, observers []*kv.Observer
 		found := watched{exists: all[i].exists, version: all[i].version}
 		if !found.exists {
 			observer, version := observers[i], found.version
-			observers[i] = nil
+			observers[i], found.observer = nil, observer
 			w.observers = append(w.observers, observer)
 			found.existed = sync.OnceValue(func() bool { return observer.ExistedAfter(version) })
 		}

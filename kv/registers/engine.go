@@ -31,7 +31,11 @@ func (f change) Apply(s caspaxos.State) caspaxos.Next {
 	return caspaxos.Next{Changes: true, Exists: next.Exists, Value: next.Value, Result: result}
 }
 
+// itemOf gives a missing key a version only if it was deleted.
 func itemOf(s caspaxos.State) kv.Item {
+	if !s.Exists && !s.Deleted() {
+		return kv.Item{}
+	}
 	return kv.Item{Exists: s.Exists, Version: s.Version, Value: s.Value}
 }
 
@@ -66,7 +70,11 @@ func (e *Engine) Read(ctx context.Context, key string) (kv.Item, error) {
 
 // Watch implements kv.Engine.
 func (e *Engine) Watch(see func(key string, item kv.Item)) {
-	e.process.Watch(func(key string, s caspaxos.State) { see(key, itemOf(s)) })
+	e.process.Watch(func(key string, s caspaxos.State) {
+		if item := itemOf(s); item.Version == s.Version { // Any other state says that nothing has happened.
+			see(key, item)
+		}
+	})
 }
 
 // infoTime bounds how long Info waits for the process.

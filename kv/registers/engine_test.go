@@ -50,7 +50,7 @@ func (s several) List(ctx context.Context, cursor uint64, count int) ([]string, 
 }
 
 // openProcesses starts three processes on sockets and disks.
-func openProcesses(tb testing.TB, unforced bool) (all []*node.Registers) {
+func openProcesses(tb testing.TB, unforced bool, adapt ...func(*node.RegistersConfig)) (all []*node.Registers) {
 	tb.Helper()
 	addresses, err := ports.Free(3)
 	require.NoError(tb, err)
@@ -68,6 +68,9 @@ func openProcesses(tb testing.TB, unforced bool) (all []*node.Registers) {
 		config.Storage.Unforced = unforced
 		if _, test := tb.(*testing.T); test {
 			config.Storage.SegmentBytes = 1 << 20 // Each segment is filled with zeros first.
+		}
+		for _, change := range adapt {
+			change(&config)
 		}
 		r, err := node.OpenRegisters(config)
 		require.NoError(tb, err)

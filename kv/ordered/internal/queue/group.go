@@ -26,7 +26,6 @@ type Group struct {
 type slot struct {
 	items.Entry
 	group *Group
-	reads bool // A step needs the item of the replica.
 }
 
 func (s *slot) item() kv.Item {
@@ -48,9 +47,7 @@ func (g *Group) absorb(other *Group) {
 // Load reads the items that the steps need. They may be stale: the replicas then reject the command.
 func (g *Group) Load(state *items.State) {
 	for _, s := range g.slots {
-		if s.reads {
-			s.Before = state.Get(s.Key)
-		}
+		s.Before = state.Get(s.Key)
 	}
 }
 
@@ -71,7 +68,7 @@ func (g *Group) Evaluate(b []byte, limit int) []byte {
 	}
 	b = g.command.Append(b)
 	for _, s := range g.slots {
-		if s.Checked || s.Number > 0 {
+		if s.Checked {
 			b = s.Append(b)
 		}
 	}
@@ -111,7 +108,7 @@ func (g *Group) run(step kv.Step, slots []*slot, o *kv.Outcome, limit int) bool 
 	}
 	g.bytes += size
 	for i, s := range slots {
-		s.Checked = s.Checked || !step.Blind && s.Number == 0
+		s.Checked = true // Also for a blind step, which could otherwise arrive late and undo later changes.
 		if i < len(next) && !before[i].Same(next[i]) {
 			g.write(s, next[i])
 		}

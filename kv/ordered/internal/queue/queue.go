@@ -153,11 +153,11 @@ func (q *Queue) dropClaims(now time.Time) {
 	}
 }
 
-// keys yields the keys of the steps that are left, each with whether its step reads the item.
-func (r *Request) keys(yield func(key string, reads bool) bool) {
+// keys yields the keys of the steps that are left.
+func (r *Request) keys(yield func(key string) bool) {
 	for _, step := range r.Steps[r.next:] {
 		for _, key := range step.Keys {
-			if !yield(key, !step.Blind) {
+			if !yield(key) {
 				return
 			}
 		}
@@ -191,7 +191,7 @@ func (q *Queue) admit(r *Request) {
 	}
 	r.slots = make([]*slot, 0, count)
 	fresh := make([]slot, 0, count)
-	for key, reads := range r.keys {
+	for key := range r.keys {
 		s := q.slots[key]
 		switch {
 		case s == nil:
@@ -204,7 +204,6 @@ func (q *Queue) admit(r *Request) {
 		default:
 			g.absorb(s.group)
 		}
-		s.reads = s.reads || reads
 		r.slots = append(r.slots, s)
 	}
 	if g == nil {
