@@ -66,12 +66,18 @@ func (x *Expiry) Assist(ctx context.Context, n int) {
 func (x *Expiry) takeDue(most int, late time.Duration) (due []*watch, wait time.Duration) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	until := time.Now().Add(-late)
+	now := x.now()
+	until := now.Time.Add(-late)
 	for len(x.due) > 0 && len(due) < most {
-		if wait := x.due[0].due.Sub(until); wait > 0 {
-			return due, wait
+		switch first := x.due[0]; {
+		case first.due.After(until):
+			return due, first.due.Sub(until)
+		case first.end.Left(now) > 0: // The monotonic clock has run fast.
+			first.schedule(now)
+			heap.Fix(&x.due, 0)
+		default:
+			due = append(due, heap.Pop(&x.due).(*watch))
 		}
-		due = append(due, heap.Pop(&x.due).(*watch))
 	}
 	return due, MaxTTL
 }
@@ -147,7 +153,8 @@ func (x *Expiry) settle(w *watch, item Item) {
 		delete(x.watches, w.key)
 	}
 	x.noteLocked(w.key, item, witness)
-	if now := x.watches[w.key]; now.covers(w.version, w.lifetime) && w.end.Before(now.end) {
-		x.move(now, w.end, max(now.role, w.role))
+	next, now := x.watches[w.key], x.now()
+	if next.covers(w.version, w.lifetime) && w.end.Left(now) < next.end.Left(now) {
+		x.move(next, w.end, max(next.role, w.role), now)
 	}
 }

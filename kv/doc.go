@@ -4,7 +4,7 @@
 //	Implements   Value (what the bytes of an item mean), Expiry (deletes items after their TTL)
 //	Uses         Engine: what replicates the items; a Transactor also changes several keys at once
 //	Requests     NewExpiry, Run, Assist, Changed, Kept, Remaining, RemainingUnseen, Due, Expired,
-//	             Lifetimes, Learn; Value.Encode, Value.Continuing, Decode
+//	             Lifetimes, News, Learn; Value.Encode, Value.Continuing, Decode
 //	Indications  none: an expired item is deleted by a change of the engine, like any other
 //
 // Properties:
@@ -21,8 +21,8 @@
 //	KV8 Keeps up      while deletions are behind, a writer that calls Assist deletes more items than it adds
 //
 // Assumptions: the clocks of all processes run at about the right rate. They need not agree, because no
-// time of day is stored or sent. Linux stops these clocks while a machine sleeps. If all machines sleep,
-// items live longer by that time.
+// time of day is stored or sent. On Linux a TTL must also pass on the raw clock, which no slew speeds up.
+// Linux stops both clocks while a machine sleeps. If all machines sleep, items live longer by that time.
 //
 // # How an item expires
 //

@@ -3,6 +3,8 @@ package kv
 import (
 	"iter"
 	"time"
+
+	"paxon/kv/internal/clock"
 )
 
 // Lifetime is what one process tells another about an item with a TTL.
@@ -22,8 +24,30 @@ const toldAtOnce = 1024
 // Lifetimes yields all lifetimes that this process knows, those from Learn included. A key may come twice.
 // Keys that get a TTL meanwhile may be missing.
 func (x *Expiry) Lifetimes() iter.Seq[Lifetime] {
+	return x.lifetimes(func(*watch) bool { return true })
+}
+
+// newsSlack is how much earlier a lifetime may end without being news. Each Learn moves it a little.
+const newsSlack = 250 * time.Millisecond
+
+// News is Lifetimes without those that an earlier call has yielded, unless they end noticeably earlier now.
+// It is for one caller, who saves the lifetimes, and must take all that it yields.
+func (x *Expiry) News() iter.Seq[Lifetime] {
+	return x.lifetimes(func(w *watch) bool {
+		if w.slack > 0 {
+			return false
+		}
+		w.slack = newsSlack
+		return true
+	})
+}
+
+// lifetimes yields those of some watches. It calls wanted under the lock.
+func (x *Expiry) lifetimes(wanted func(*watch) bool) iter.Seq[Lifetime] {
 	return func(yield func(Lifetime) bool) {
 		some := make([]Lifetime, 0, toldAtOnce)
+		var now clock.Moment
+		seen := 0
 		flush := func() bool {
 			x.mu.Unlock()
 			defer x.mu.Lock()
@@ -39,9 +63,14 @@ func (x *Expiry) Lifetimes() iter.Seq[Lifetime] {
 		defer x.mu.Unlock()
 		for _, table := range [...]map[string]*watch{x.heard, x.watches} { // Keys move in this direction.
 			for key, w := range table {
-				left := min(max(time.Until(w.end), 0), MaxTTL)
-				some = append(some, Lifetime{key, w.version, w.lifetime, left})
-				if len(some) == toldAtOnce && !flush() {
+				if seen%toldAtOnce == 0 {
+					now = x.now()
+				}
+				if wanted(w) {
+					left := min(max(w.end.Left(now), 0), MaxTTL)
+					some = append(some, Lifetime{key, w.version, w.lifetime, left})
+				}
+				if seen++; seen%toldAtOnce == 0 && !flush() {
 					return
 				}
 			}
@@ -53,21 +82,23 @@ func (x *Expiry) Lifetimes() iter.Seq[Lifetime] {
 // Learn takes a lifetime from Lifetimes of another process. The item need not have arrived here. The time
 // counts from the call, so a delay on the way never makes a key end early.
 func (x *Expiry) Learn(l Lifetime) {
-	end := time.Now().Add(l.Left)
+	now := x.now()
+	end := now.Add(l.Left)
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	switch w, heard := x.watches[l.Key], x.heard[l.Key]; {
 	case w.covers(l.Version, l.ID):
-		if w.role != setter && end.Before(w.end) { // The setter counts from its answer: KV1.
-			x.move(w, end, w.role)
+		if w.role != setter && l.Left < w.end.Left(now) { // The setter counts from its answer: KV1.
+			x.move(w, end, w.role, now)
 		}
 	case w != nil && l.Version < w.version: // The other process is behind.
 	case heard.covers(l.Version, l.ID):
-		if end.Before(heard.end) {
-			version := max(l.Version, heard.version)
-			x.put(x.heard, &watch{key: l.Key, version: version, lifetime: l.ID, end: end})
+		if l.Left < heard.end.Left(now) {
+			moved := heard.ending(end, now)
+			moved.version = max(l.Version, heard.version)
+			x.put(x.heard, moved, now)
 		}
 	case heard == nil || heard.version <= l.Version:
-		x.put(x.heard, &watch{key: l.Key, version: l.Version, lifetime: l.ID, end: end})
+		x.put(x.heard, &watch{key: l.Key, version: l.Version, lifetime: l.ID, end: end}, now)
 	}
 }

@@ -10,15 +10,20 @@
 // Builds without this package refuse or close the stream. They are asked again after a new connection, or
 // after an hour. After other failures the pause doubles, up to 5 minutes.
 //
-// For the case that all processes stop, each also writes its lifetimes to the file "lifetimes" in its
-// directory: as often, and at its stop. The file has no time of day, so the time since it was written does
-// not count. An old, damaged or missing file therefore only makes keys expire later.
+// For the case that all processes stop, each also saves its lifetimes in its directory: as often, and at its
+// stop. The file "lifetimes" has all of them. Most saves only append a record to "lifetimes.journal", with the
+// lifetimes that are new and the time that has passed. So a process writes in proportion to its changes.
+//
+// Neither file has a time of day, so the time since the last save does not count. An old, damaged or missing
+// file therefore only makes keys expire later. So does a build that knows no journal.
 //
 // # Format 1
 //
 //	request    header, filled with zeros to 64 bytes
 //	answer     header, entries, the byte 0
 //	file       answer, its CRC-32 (IEEE)
+//	journal    "LIFETIMES-JOURNAL", format (1), the CRC-32 of the file that it continues, records
+//	record     answer, nanoseconds since the end of the answer before (8), the CRC-32 of both
 //	header     "LIFETIMES", format (1)
 //	entry      the byte 1, version (8), ID (8), nanoseconds left (8), length of the key (4), key
 //

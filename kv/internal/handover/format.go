@@ -87,7 +87,17 @@ func writeAnswer(to io.Writer, all iter.Seq[kv.Lifetime]) error {
 
 // readAnswer calls learn with each entry as it arrives.
 func readAnswer(from io.Reader, learn func(kv.Lifetime)) error {
-	r := bufio.NewReader(from)
+	return readEntries(bufio.NewReader(from), learn)
+}
+
+// byteReader is a reader for which short reads are cheap.
+type byteReader interface {
+	io.Reader
+	io.ByteReader
+}
+
+// readEntries is readAnswer, and reads nothing beyond the answer.
+func readEntries(r byteReader, learn func(kv.Lifetime)) error {
 	if err := readHeader(r, len(header)); err != nil {
 		return err
 	}
