@@ -22,6 +22,9 @@ import "paxon/process"
 // can refuse that storage.
 
 // The keys of Parts.Standings. The standing has the greater one, so it prevails where the last record counts.
+//
+// A host that restores a backup may put a record with only Floor and Least at foundingKey, so that new keys
+// begin above its versions. Processes need not agree on these floors, because higher ones are always safe.
 const (
 	foundingKey = 0
 	standingKey = 1
@@ -40,7 +43,8 @@ func (p *CASPaxos) RecordFounding() {
 		return
 	}
 	p.recorded = true
-	p.parts.Standings.Put(foundingKey, Standing{Configuration: c}, nil)
+	founding := Standing{Configuration: c, Floor: p.standing.Floor, Least: p.standing.Least}
+	p.parts.Standings.Put(foundingKey, founding, nil)
 }
 
 // IsVote reports whether a record that a process puts into its Store depends on the quorums: a promise, a
@@ -66,9 +70,11 @@ func (p *CASPaxos) Outside() bool {
 func (p *CASPaxos) retrieveStanding() {
 	joins := !has(p.parts.Initial.Members(), p.self)
 	p.parts.Standings.Stored(func(key uint64, s Standing) bool {
-		if key == standingKey || joins {
+		floor, least := max(p.standing.Floor, s.Floor), max(p.standing.Least, s.Least)
+		if key == standingKey || joins && s.Configuration.Epoch != 0 {
 			p.standing = s
 		}
+		p.standing.Floor, p.standing.Least = floor, least
 		return true
 	})
 	if joins && p.standing.Configuration.Epoch == firstEpoch {

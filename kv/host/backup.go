@@ -7,6 +7,7 @@ import (
 	"io"
 	"iter"
 	"sync"
+	"time"
 
 	"paxon/internal/items"
 	"paxon/kv"
@@ -42,6 +43,8 @@ func newBackups(c Config, engine engine, expiry *kv.Expiry) *backups {
 // Backup writes all items, each with the rest of its time to live. It needs a quorum, and has every change
 // that was acknowledged before the call. With the engine ordered, all items are of one moment. With the
 // others, each is of a moment during the call. Restore begins a new cluster on it.
+//
+// The versions in the backup are raised: see backup.Raise.
 func (p *Process) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
 	return p.backups.take(ctx, w)
 }
@@ -50,14 +53,54 @@ func (b *backups) take(ctx context.Context, w io.Writer) (backup.Summary, error)
 	b.taking.Lock()
 	defer b.taking.Unlock()
 	return backup.Write(ctx, w, b.header, func(to *backup.Writer) error {
-		return b.items(ctx, func(key string, item kv.Item) error {
+		out := raising{to: to}
+		err := b.items(ctx, func(key string, item kv.Item) error {
 			if v, err := kv.Decode(item.Value); err == nil && v.TTL > 0 {
 				v.TTL = b.expiry.RemainingUnseen(key, item)
 				item.Value = v.Encode()
 			}
-			return to.Item(backup.Item{Key: key, Version: item.Version, Value: item.Value})
+			return out.add(key, item)
 		})
+		if err != nil || out.used {
+			return err
+		}
+		version, err := b.freshVersion(ctx)
+		if err != nil {
+			return err
+		}
+		return out.add(placeholder(version))
 	})
+}
+
+// freshVersion returns the version that a new key would get. No engine tells it without a change.
+func (b *backups) freshVersion(ctx context.Context) (version uint64, err error) {
+	key, item := placeholder(0)
+	err = items.Patiently(ctx, 0, func(ctx context.Context) error {
+		b.engine.Begin(ctx, key, func(kv.Item) (kv.Item, any) { return item, nil })
+		gone, _, err := b.engine.Begin(ctx, key, func(kv.Item) (kv.Item, any) { return kv.Item{}, nil })()
+		version = gone.Version
+		return err
+	})
+	return version, err
+}
+
+// raising writes the items of a backup, each with a version far above its own. Clients keep the versions that
+// the store gives out after the backup, so a restored store must not repeat them.
+type raising struct {
+	to   *backup.Writer
+	used bool
+}
+
+func (r *raising) add(key string, item kv.Item) error {
+	r.used = true
+	return r.to.Item(backup.Item{Key: key, Version: backup.Raise(item.Version), Value: item.Value})
+}
+
+// placeholder returns the only item in the backup of an empty store. A restore, by any build, continues above
+// the highest version that it finds. The item expires at once.
+func placeholder(version uint64) (key string, item kv.Item) {
+	value := kv.Value{TTL: time.Millisecond}
+	return "\x00paxon:version", kv.Item{Exists: true, Version: version, Value: value.Encode()}
 }
 
 // items calls see with each item that exists.
@@ -80,23 +123,28 @@ func Salvage(ctx context.Context, s *node.Survivor, w io.Writer) (backup.Summary
 	h.Variant = engineOf(s.Identity.Variant)
 	h.Snapshot = h.Variant == OrderedEngine
 	return backup.Write(ctx, w, h, func(to *backup.Writer) error {
-		see := func(key string, item kv.Item) error {
-			return to.Item(backup.Item{Key: key, Version: item.Version, Value: item.Value})
-		}
-		switch h.Variant {
-		case "":
-			return fmt.Errorf("the directory is of %q: expected one of a store", s.Identity.Variant)
-		case OrderedEngine:
-			return ordered.Salvage(ctx, s, see)
-		case DefaultEngine:
-			all, err := s.Items()
-			for i := 0; err == nil && i < len(all); i++ {
-				err = to.Item(all[i])
-			}
+		out := raising{to: to}
+		if err := salvageItems(ctx, s, out.add); err != nil || out.used {
 			return err
 		}
-		return commuting.Salvage(s, see)
+		return out.add(placeholder(1))
 	})
+}
+
+func salvageItems(ctx context.Context, s *node.Survivor, see seeing) error {
+	switch engineOf(s.Identity.Variant) {
+	case "":
+		return fmt.Errorf("the directory is of %q: expected one of a store", s.Identity.Variant)
+	case OrderedEngine:
+		return ordered.Salvage(ctx, s, see)
+	case DefaultEngine:
+		all, err := s.Items()
+		for i := 0; err == nil && i < len(all); i++ {
+			err = see(all[i].Key, kv.Item{Exists: true, Version: all[i].Version, Value: all[i].Value})
+		}
+		return err
+	}
+	return commuting.Salvage(s, see)
 }
 
 // Restore prepares the empty directory of a process for a new cluster with the items of a backup. The engine
@@ -131,9 +179,21 @@ func joined(all iter.Seq2[backup.Item, error]) iter.Seq2[backup.Item, error] {
 			}
 		}
 		for key, item := range j.Joined() {
-			if !yield(backup.Item{Key: key, Version: item.Version, Value: item.Value}, nil) {
+			err := checkJoined(key, item)
+			if !yield(backup.Item{Key: key, Version: item.Version, Value: item.Value}, err) || err != nil {
 				return
 			}
 		}
 	}
+}
+
+// checkJoined refuses a set that no command could change afterwards.
+func checkJoined(key string, item kv.Item) error {
+	v, err := kv.Decode(item.Value)
+	if err == nil && len(v.Data) > redis.DefaultValueBytes {
+		return fmt.Errorf("the sorted set %.200q has %d bytes: expected at most %d, because the engine ordered "+
+			"keeps it as one value: restore with the engine registers and splitCommands, and keep that engine, "+
+			"or divide the set there and take another backup", key, len(v.Data), redis.DefaultValueBytes)
+	}
+	return err
 }

@@ -4,9 +4,11 @@ package host_test
 
 import (
 	"bytes"
+	"fmt"
 	"testing"
 	"time"
 
+	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"paxon/kv"
@@ -65,4 +67,28 @@ func TestBackupAndRestore(t *testing.T) {
 			require.Positive(t, restoreStore(t, s, salvaged.Bytes(), engine, versioned))
 		})
 	}
+}
+
+func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
+	p, client := serve(t, founders(t, "old", host.DefaultEngine, 1)[0])
+	ctx, name := t.Context(), func(i int) string { return fmt.Sprintf("%060000d", i) }
+	restore := func(members int) (host.Config, error) {
+		for i := int(client.ZCard(ctx, "index").Val()); i < members; i++ {
+			require.NoError(t, client.ZAdd(ctx, "index", redis.Z{Member: name(i)}).Err())
+		}
+		var file bytes.Buffer
+		s, err := p.Backup(ctx, &file)
+		require.NoError(t, err)
+		config := founders(t, s.Name("new"), host.OrderedEngine, 1)[0]
+		_, err = host.Restore(ctx, config, &file)
+		return config, err
+	}
+	config, err := restore(139)
+	require.NoError(t, err)
+	_, restored := serve(t, config)
+	require.EqualValues(t, 1, restored.ZRem(ctx, "index", name(0)).Val())
+
+	config, err = restore(140)
+	require.ErrorContains(t, err, `the sorted set "index" has 840`)
+	require.NoDirExists(t, config.Dir)
 }

@@ -124,9 +124,14 @@ func TestARepeatedKeyIsOneKey(t *testing.T) {
 		server := start(t, func(c *redis.Config) { c.Engine, c.SplitCommands = engine, splits })
 		ask := talk(t, server)
 		for _, c := range [][2]string{
-			{"MSET k 1 k 2", "+OK"}, {"MGET k k", "*2 $1\r\n2 $1\r\n2"}, {"EXISTS k k k", ":3"},
-			{"TOUCH k k", ":2"}, {"DEL k k", ":1"}, {"DEL k k", ":0"},
-			{"SET k 1", "+OK"}, {"UNLINK k k", ":1"},
+			{"MSET k 1 k 2", "+OK"},
+			{"MGET k k", "*2 $1\r\n2 $1\r\n2"},
+			{"EXISTS k k k", ":3"},
+			{"TOUCH k k", ":2"},
+			{"DEL k k", ":1"},
+			{"DEL k k", ":0"},
+			{"SET k 1", "+OK"},
+			{"UNLINK k k", ":1"},
 		} {
 			assert.Equal(t, c[1], ask(c[0]), c[0])
 			assert.EqualValues(t, 1, engine.begun.Swap(0), c[0])
