@@ -25,6 +25,16 @@ type field struct {
 	exists      bool
 }
 
+// size returns the bytes of the field in the data of a hash.
+func (f *field) size() int {
+	if !f.exists {
+		return 0
+	}
+	var lengths [2 * binary.MaxVarintLen64]byte
+	b := binary.AppendUvarint(binary.AppendUvarint(lengths[:0], uint64(len(f.name))), uint64(len(f.value)))
+	return len(b) + len(f.name) + len(f.value)
+}
+
 // openFields shares the memory of data. The index is one of these very bytes, or nil for a new one.
 func openFields(data []byte, known *index) fields {
 	if known == nil {

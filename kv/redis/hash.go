@@ -14,6 +14,7 @@ type hash struct {
 	stored fields
 	named  []*field
 	byName map[string]*field // The last one of named with each name.
+	grown  int               // By how many bytes the changes make the data longer.
 }
 
 // openHash shares the memory of data.
@@ -43,8 +44,9 @@ func (h *hash) set(name, value []byte) bool {
 	if isNew && (f.from < f.to || f != h.named[len(h.named)-1]) {
 		f = h.add(h.stored.missing(name))
 	}
-	f.value = value
-	f.exists = true
+	h.grown -= f.size()
+	f.value, f.exists = value, true
+	h.grown += f.size()
 	return isNew
 }
 
@@ -52,9 +54,13 @@ func (h *hash) set(name, value []byte) bool {
 func (h *hash) remove(name []byte) bool {
 	f := h.find(name)
 	was := f.exists
+	h.grown -= f.size()
 	f.exists = false
 	return was
 }
+
+// size returns the length of the data that encode returns after the head.
+func (h *hash) size() int { return len(h.stored.data) + h.grown }
 
 // encode returns a head and the data of the hash, in new memory. It copies the stored bytes between the named
 // fields.
@@ -79,9 +85,9 @@ func (h *hash) encode(head []byte) []byte {
 // nothing changes.
 func (c *call) changeHash(f func(*hash) any, then func(kv.Item, any) error) error {
 	return c.change(func(cur current) (edit, any) {
-		h := openHash(cur.value.Data)
+		h := cur.opened(kv.Hash)
 		result := f(h)
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.encode(nil)}), result
+		return c.storing(cur, h), result
 	}, then)
 }
 
@@ -107,19 +113,19 @@ func (c *call) hset() error {
 
 func (c *call) hsetNX() error {
 	return c.change(func(cur current) (edit, any) {
-		h := openHash(cur.value.Data)
+		h := cur.opened(kv.Hash)
 		if h.find(c.args[1]).exists {
 			return edit{}, false
 		}
 		h.set(c.args[1], c.args[2])
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.encode(nil)}), true
+		return c.storing(cur, h), true
 	}, c.whether)
 }
 
 // hdel removes the key with its last field.
 func (c *call) hdel() error {
 	return c.change(func(cur current) (edit, any) {
-		h := openHash(cur.value.Data)
+		h := cur.opened(kv.Hash)
 		n := int64(0)
 		for _, name := range c.args[1:] {
 			if h.remove(name) {
@@ -129,11 +135,7 @@ func (c *call) hdel() error {
 		if n == 0 {
 			return edit{}, n
 		}
-		data := h.encode(nil)
-		if len(data) == 0 {
-			return edit{kind: remove}, n
-		}
-		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: data}), n
+		return c.storing(cur, h), n
 	}, c.number)
 }
 

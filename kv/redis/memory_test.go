@@ -229,12 +229,13 @@ func TestAValueGrowsUnderItsChanges(t *testing.T) {
 	})
 }
 
-// TestTransactionWork shows that steps count which go through a long value, and change nothing.
+// TestTransactionWork shows that steps count which go through a long value, and change nothing. A hash
+// that is near the limit of a value does not stay open.
 func TestTransactionWork(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
 		t.Helper()
 		p := connect(t, s)
-		require.Equal(t, ":1", p.ask("HSET", "h", "f", strings.Repeat("x", mib/2)))
+		require.Equal(t, ":1", p.ask("HSET", "h", "f", strings.Repeat("x", mib-100)))
 		require.Equal(t, "+OK", p.ask("MULTI"))
 		for range 100 {
 			require.Equal(t, "+QUEUED", p.ask("HSETNX", "h", "f", "v"))

@@ -135,8 +135,7 @@ func (c *call) exec() error {
 	s.begin()
 	for _, one := range t.calls {
 		if len(one.keys) > 0 {
-			one.ctx, one.steps = c.ctx, s
-			s.copying, _ = one.copying()
+			one.ctx, one.steps, s.adding = c.ctx, s, one
 			one.err = one.command.run(one)
 		}
 	}

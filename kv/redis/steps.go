@@ -9,13 +9,15 @@ type steps struct {
 	all     []step
 	// reads says that an outcome depends on a value, and writes that a step is a change.
 	reads, writes bool
-	copying       bool     // For the steps that are added next.
+	adding        *call    // The command whose steps are added next.
 	results       []result // Once the change has ended.
 }
 
 // step is a change of the keys at some places, or a read of one key if f is nil.
 type step struct {
 	places  []int
+	of      *call
+	reach   reach
 	copying bool // It goes through its value, even if it fails or changes nothing.
 	f       func([]current) ([]edit, any)
 }
@@ -65,7 +67,8 @@ func (s *steps) add(keys []string, blind bool, f func([]current) ([]edit, any)) 
 		places[i] = s.place(key)
 	}
 	i := len(s.all)
-	s.all = append(s.all, step{places, s.copying, f})
+	copying, _ := s.adding.copying()
+	s.all = append(s.all, step{places, s.adding, s.adding.reach(), copying, f})
 	s.reads, s.writes = s.reads || !blind, s.writes || f != nil
 	return func() result { return s.results[i] }
 }
@@ -93,44 +96,50 @@ func (s *steps) apply(now []current, exec *call) ([]edit, any) {
 			}
 		}
 	}
-	results, last := make([]result, len(s.all)), make([]edit, len(now))
-	limits, held := &server.config.Limits, 0
-	for i, step := range s.all {
-		r := &results[i]
-		edits := step.run(now, r, limits)
-		// The results of all steps together are bounded, because they stay in memory until the engine has
-		// decided.
-		size := r.size()
-		for k, e := range edits {
-			size += len(e.value.Data)
-			if at := step.places[k]; e.kind != keep {
-				last[at] = e
-				now[at] = current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
-			}
-		}
-		if step.copying { // So the work is bounded too, which holds up the changes of all clients.
-			size = max(size, len(r.before.value.Data))
-		}
-		if held += size; held > limits.Answer {
-			return nil, errTransaction(limits.Answer)
+	results, drafts := make([]result, len(s.all)), make([]draft, len(now))
+	for i := range now {
+		drafts[i].current = now[i]
+	}
+	// The results of all steps together are bounded, because they stay in memory until the engine has decided.
+	// So is the work, which holds up the changes of all clients.
+	held := 0
+	hold := func(bytes int) error {
+		if held += bytes; held > server.config.Limits.Answer {
+			return errTransaction(server.config.Limits.Answer)
 		}
 		if s.writes && !exec.affords(held-exec.size) {
-			return nil, errAborted(errBusy)
+			return errAborted(errBusy)
 		}
+		return nil
+	}
+	for i, step := range s.all {
+		if err := hold(step.run(drafts, &results[i], &server.config.Limits)); err != nil {
+			return nil, err
+		}
+	}
+	last := make([]edit, len(now))
+	for i := range drafts {
+		if err := hold(drafts[i].close()); err != nil {
+			return nil, err
+		}
+		last[i] = drafts[i].last
 	}
 	return last, results
 }
 
-// run fills in the result of a step, and returns its edits. A step that fails has none.
-func (s step) run(now []current, r *result, limits *Limits) (edits []edit) {
-	if r.before = now[s.places[0]]; s.f == nil {
-		return nil
-	}
-	found := make([]current, len(s.places))
+// run fills in the result of a step, and applies its edits. A step that fails has none. It returns the bytes
+// that the step has gone through, or keeps in memory.
+func (s step) run(drafts []draft, r *result, limits *Limits) (bytes int) {
+	found, whole := make([]current, len(s.places)), false
 	for i, at := range s.places {
-		found[i] = now[at]
+		var work int
+		found[i], work, whole = drafts[at].show(s.of, s.reach) // A step on several keys needs them all whole.
+		bytes += work
 	}
-	edits, r.told = s.f(found)
+	var edits []edit
+	if r.before = found[0]; s.f != nil {
+		edits, r.told = s.f(found)
+	}
 	r.err, _ = r.told.(error)
 	for _, e := range edits {
 		if n := len(e.value.Data); n > limits.Value {
@@ -138,7 +147,18 @@ func (s step) run(now []current, r *result, limits *Limits) (edits []edit) {
 		}
 	}
 	if r.err != nil {
-		return nil
+		edits = nil
 	}
-	return edits
+	size := r.size()
+	for i, e := range edits {
+		size += len(e.value.Data)
+		drafts[s.places[i]].take(e, s.reach, whole)
+	}
+	if s.copying {
+		size = max(size, len(r.before.value.Data))
+	}
+	if !whole {
+		return bytes
+	}
+	return bytes + size
 }

@@ -1,0 +1,141 @@
+package redis
+
+import "paxon/kv"
+
+// draft is a key while a transaction works on it. A hash or a sorted set stays open from one command to the
+// next, so each command costs only the fields that it names. It is encoded when a command needs all of it, and
+// at the end.
+type draft struct {
+	current      // While the draft is stale, its value has no data.
+	last    edit // The effect of the steps so far. While the draft is stale, its value has no data either.
+	stale   bool // The open collection has changes that are not encoded.
+	counted int  // Bytes of the value that already count towards the limit of the transaction.
+}
+
+// reach is how much of a value a command uses.
+type reach int
+
+const (
+	wholeValue   reach = iota
+	noData             // It asks for or changes only the existence, the type and the lifetime.
+	readsNamed         // It reads the fields or members that its arguments name.
+	changesNamed       // It changes some fields or members, by current.opened and call.storing.
+)
+
+func (c *call) reach() reach {
+	switch c.command.name {
+	case "expire", "pexpire", "expireat", "pexpireat", "persist", "ttl", "pttl", "expiretime", "pexpiretime",
+		"type", "exists", "touch", "del", "unlink":
+		return noData
+	case "hget", "hmget", "hexists", "hstrlen", "zscore", "zmscore":
+		return readsNamed
+	case "hset", "hmset", "hsetnx", "hdel", "hincrby", "hincrbyfloat", "zadd", "zincrby", "zrem":
+		return changesNamed
+	}
+	return wholeValue
+}
+
+// growth bounds the bytes that a command of changesNamed adds. A sum of floats may have thousands of digits.
+func (c *call) growth() int { return c.size + 16*len(c.args) + 8<<10 }
+
+// opens reports whether a command can work on the open collection. A change that may make it too long cannot,
+// because it could not be undone.
+func (d *draft) opens(c *call, r reach) bool {
+	if r != readsNamed && r != changesNamed || c.command.refuses(d.current) || spreadOf(d.value) != 0 {
+		return false
+	}
+	if r == readsNamed {
+		return d.exists
+	}
+	size := len(d.value.Data)
+	if d.open != nil {
+		size = d.open.size()
+	}
+	return size+c.growth() <= c.server.config.Limits.Value
+}
+
+// show returns the value for a command. The work is the bytes that it has gone through or copied for that.
+// If whole is set, the command gets all data, and the caller counts what it does with them.
+func (d *draft) show(c *call, r reach) (cur current, work int, whole bool) {
+	if r != noData && !d.opens(c, r) {
+		work = d.close()
+		return d.current, work, true
+	}
+	if r != noData && d.open == nil {
+		d.open = d.opened(c.command.holds)
+	}
+	work = d.count(len(d.value.Data))
+	if cur = d.current; r == readsNamed {
+		named := &hash{stored: openFields(nil, nil)}
+		for _, name := range c.args[1:] {
+			if f := d.open.find(name); f.exists {
+				named.set(name, f.value)
+			}
+		}
+		cur.value.Data = named.data(c.command.holds)
+		work += len(cur.value.Data)
+	}
+	return cur, work, false
+}
+
+// count returns by how much a value of so many bytes exceeds what was counted for it.
+func (d *draft) count(bytes int) (more int) {
+	more = max(bytes-d.counted, 0)
+	d.counted += more
+	return more
+}
+
+// take applies the edit of a command that has got the whole value, or has not.
+func (d *draft) take(e edit, r reach, whole bool) {
+	if e.kind == keep {
+		return
+	}
+	next := draft{last: e}
+	next.current = current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
+	if !whole && e.kind == put {
+		next.open, next.stale, next.counted = d.open, d.stale || r == changesNamed, d.counted
+	}
+	*d = next
+}
+
+// close encodes the open collection if it has changed, and returns the work of that.
+func (d *draft) close() (work int) {
+	if d.stale {
+		d.value.Data = d.open.data(d.value.Type)
+		d.last.value.Data = d.value.Data
+		work = d.count(len(d.value.Data))
+	}
+	d.open, d.stale, d.counted = nil, false, 0
+	return work
+}
+
+// opened returns the hash, or the members of the sorted set, that a command changes.
+func (cur current) opened(t kv.Type) *hash {
+	switch {
+	case cur.open != nil:
+		return cur.open
+	case t == kv.SortedSet:
+		return &hash{stored: openSortedSet(cur.value.Data, nil).members}
+	}
+	return openHash(cur.value.Data)
+}
+
+// storing returns the edit that stores what opened has returned. The key is removed with its last field.
+func (c *call) storing(cur current, h *hash) edit {
+	if h.size() == 0 {
+		return edit{kind: remove}
+	}
+	v := kv.Value{Type: c.command.holds}
+	if cur.open == nil { // Otherwise the transaction encodes it later.
+		v.Data = h.data(v.Type)
+	}
+	return c.keeping(cur, v)
+}
+
+// data encodes a hash as the value of a type.
+func (h *hash) data(t kv.Type) []byte {
+	if t == kv.SortedSet {
+		return sortedSetValue(0, h).Data
+	}
+	return h.encode(nil)
+}

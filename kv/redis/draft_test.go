@@ -1,0 +1,99 @@
+package redis_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	goredis "github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"paxon/kv"
+	"paxon/kv/kvtest"
+	"paxon/kv/redis"
+)
+
+// A transaction may go through 64 KB here, which is four times its two collections. So each is encoded once.
+func TestATransactionOpensEachCollectionOnce(t *testing.T) {
+	const members = 400
+	ctx := t.Context()
+	client := dial(t, start(t, func(c *redis.Config) {
+		c.Engine, c.Limits.Answer = kvtest.NewTransactional(), 64<<10
+	}))
+	for round := range 2 {
+		var last *goredis.FloatCmd
+		_, err := client.TxPipelined(ctx, func(p goredis.Pipeliner) error {
+			for i := range members {
+				name := fmt.Sprint("player:", i)
+				p.ZIncrBy(ctx, "board", float64(i), name)
+				p.HSet(ctx, "names", name, round)
+				p.Do(ctx, "EXPIRE", "board", 1000)
+				last = p.ZScore(ctx, "board", name)
+			}
+			return nil
+		})
+		require.NoError(t, err)
+		require.EqualValues(t, (round+1)*(members-1), last.Val())
+	}
+	require.EqualValues(t, members, client.ZCard(ctx, "board").Val())
+	require.EqualValues(t, members, client.HLen(ctx, "names").Val())
+	require.Positive(t, client.TTL(ctx, "board").Val())
+}
+
+// randomCommand returns a command on one of some keys, mostly for a hash or a sorted set. No lifetime ends or
+// shows during a test.
+func randomCommand(r *rand.Rand, keys int) string {
+	templates := []string{
+		"HSET K F V", "HSET K F V F V", "HSET K F LONG", "HSETNX K F V", "HDEL K F", "HDEL K F F F",
+		"HINCRBY K F V", "HINCRBYFLOAT K F 0.5", "HGET K F", "HMGET K F F F", "HEXISTS K F", "HSTRLEN K F",
+		"HGETALL K", "HLEN K", "ZADD K V F", "ZADD K GT CH V F V F", "ZADD K XX V F", "ZADD K 1 LONG",
+		"ZINCRBY K inf F", "ZINCRBY K -inf F", "ZREM K F F F", "ZSCORE K F", "ZMSCORE K F F",
+		"ZRANGE K 0 -1 WITHSCORES", "EXPIRE K 1000", "EXPIRE K 1000 NX", "PERSIST K", "EXPIRE K 0", "TYPE K",
+		"EXISTS K K", "DEL K", "SET K V", "APPEND K V", "GET K",
+	}
+	if keys > 1 {
+		templates = append(templates, "RENAME K K", "COPY K K REPLACE", "MGET K K")
+	}
+	words := strings.Fields(templates[r.IntN(len(templates))])
+	for i, word := range words {
+		switch word {
+		case "K":
+			words[i] = fmt.Sprint("k", r.IntN(keys))
+		case "F":
+			words[i] = fmt.Sprint("f", r.IntN(4))
+		case "V":
+			words[i] = fmt.Sprint(r.IntN(5))
+		case "LONG":
+			words[i] = strings.Repeat("l", 5000+r.IntN(3))
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// Each command outside a transaction opens and encodes its value. The limit is near, so that some fail.
+func TestATransactionAnswersAsItsCommandsAlone(t *testing.T) {
+	for keys, open := range map[int]func() kv.Engine{
+		1: func() kv.Engine { return &retries{Memory: kvtest.NewMemory()} },
+		2: func() kv.Engine { return retriesAll{kvtest.NewTransactional()} },
+	} {
+		serve := func() func(string) string {
+			return talk(t, start(t, func(c *redis.Config) {
+				c.Engine, c.SplitCommands, c.Limits = open(), false, redis.Limits{Value: 14_000, Answer: 1 << 22}
+			}))
+		}
+		alone, together, r := serve(), serve(), rand.New(rand.NewPCG(uint64(keys), 0))
+		for range 60 {
+			commands := make([]string, 1+r.IntN(40))
+			want := []string{fmt.Sprint("*", len(commands))}
+			together("MULTI")
+			for i := range commands {
+				commands[i] = randomCommand(r, keys)
+				want = append(want, alone(commands[i]))
+				together(commands[i])
+			}
+			words := strings.Fields // Nested arrays come with other separators.
+			require.Equal(t, words(strings.Join(want, " ")), words(together("EXEC")), "%.40q", commands)
+		}
+	}
+}
