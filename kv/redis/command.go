@@ -60,6 +60,7 @@ type call struct {
 	then    func() error
 	access  *access // What the batch does with the only key; nil if the command has none, or several.
 
+	statuses    []*command      // Those that are answered just before it: see batch.
 	transaction *transaction    // For EXEC: what it carries out.
 	blind       bool            // Its change puts values, whatever the keys had: see kv.Step.
 	began       time.Time       // When its batch began. It is zero for a command that is queued.

@@ -7,7 +7,8 @@ import "paxon/kv"
 // copies can have more than Limits.Answer bytes.
 //
 // The first copy at a key is not counted, because it replaces what the store holds. Each other one counts as
-// Limits.Value, unless the batch just before has seen how long the value is.
+// Limits.Value, unless the batch just before has seen how long the value is. A transaction counts as its
+// commands, but at most as one such value: it has its own bound.
 type copies struct {
 	bytes int
 	// sizes has the keys of the copies, with the bytes of their items after the batch's last change.
@@ -40,32 +41,47 @@ func (c *call) copying() (is, wide bool) {
 const nearOffset = 64 << 10
 
 // copyBytes returns what a command would count as the next one of the batch.
-func (b *batch) copyBytes(next *call) int {
-	most := next.server.config.Limits.Value
-	is, wide := next.copying()
-	_, again := b.copies.sizes[next.key]
-	size, known := b.copies.before[next.key]
-	switch {
-	case !is, !again && !wide:
-		return 0
-	case wide, b.copies.wide, !known:
-		return most
+func (b *batch) copyBytes(next *call) (bytes int) {
+	most, inner := next.server.config.Limits.Value, next.inner()
+	var own map[string]bool // The keys of the copies that its transaction has made so far.
+	for _, one := range inner {
+		is, wide := one.copying()
+		_, again := b.copies.sizes[one.key]
+		size, known := b.copies.before[one.key]
+		switch {
+		case !is:
+		case !again && !own[one.key] && !wide:
+			if len(inner) > 1 {
+				own = setIn(own, one.key, true)
+			}
+		case wide, b.copies.wide, !known:
+			return most
+		default:
+			bytes = min(most, bytes+max(size, nearOffset)+b.copies.slack+b.size+next.size)
+		}
 	}
-	return min(most, max(size, nearOffset)+b.copies.slack+b.size+next.size)
+	return bytes
+}
+
+// setIn stores a value in a map that may be nil, and returns the map.
+func setIn[V any](m map[string]V, key string, value V) map[string]V {
+	if m == nil {
+		m = map[string]V{}
+	}
+	m[key] = value
+	return m
 }
 
 // countCopy counts a command that joins the batch.
 func (b *batch) countCopy(next *call) {
-	is, wide := next.copying()
-	if !is {
-		return
-	}
 	p := &b.copies
-	p.bytes, p.wide = p.bytes+b.copyBytes(next), p.wide || wide
-	if p.sizes == nil {
-		p.sizes = map[string]int{}
+	p.bytes += b.copyBytes(next)
+	for _, one := range next.inner() {
+		if is, wide := one.copying(); is {
+			p.wide = p.wide || wide
+			p.sizes = setIn(p.sizes, one.key, next.server.config.Limits.Value) // Until a change has ended.
+		}
 	}
-	p.sizes[next.key] = next.server.config.Limits.Value // Until a change has ended.
 }
 
 // note records the item that a change of the batch has left.

@@ -69,7 +69,7 @@ package redis
 //   - GET flag and GET x must not return the new flag and the old x.
 //
 // A kv.Transactor keeps the order between keys by itself. So consecutive commands on any keys are in flight
-// together, as the steps of one pipeline.
+// together, as the steps of one pipeline. So are transactions, unless the connection watches or tracks keys.
 //
 // A command with an unknown outcome may still take effect after those that follow it, on other keys.
 //

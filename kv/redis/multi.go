@@ -43,7 +43,6 @@ func (c *call) isNow() bool {
 
 // queue adds a command to the transaction, or refuses it.
 func (c *client) queue(next *call) error {
-	c.begun = len(c.out)
 	t := c.multi
 	err := next.err
 	t.refuse(err, withHint(errExecAbort, next.hint)) // Some clients show only the answer to EXEC.
@@ -52,13 +51,45 @@ func (c *client) queue(next *call) error {
 		t.refuse(err, errAborted(err))
 	}
 	if err != nil {
+		if err := c.carryOut(); err != nil {
+			return err
+		}
+		c.begun = len(c.out)
 		return c.settle(next, err)
 	}
 	if t.refused == nil {
 		t.calls, t.cost = append(t.calls, next), t.cost+next.cost
 	}
 	c.in.cost = 0
+	if len(c.batch.calls) > 0 {
+		c.batch.statuses = append(c.batch.statuses, next.command)
+		return nil
+	}
+	c.begun = len(c.out)
 	return c.settle(next, c.status("QUEUED"))
+}
+
+// beginsBehind reports whether a command is a MULTI that need not wait for the batch. So the transactions of
+// a pipeline are in flight together. The end of a batch would stop the observers of a WATCH too early.
+func (c *client) beginsBehind(next *call) bool {
+	return next.err == nil && next.command.name == "multi" && c.multi == nil && c.server.transactor != nil &&
+		len(c.batch.calls) > 0 && !c.batch.settles && c.watched == nil && !c.tracking.on
+}
+
+// answerStatuses answers MULTI and queued commands, unless an earlier write has failed. It returns that error,
+// or the first of its own.
+func (c *client) answerStatuses(all []*command, failed error) error {
+	for _, d := range all {
+		if failed != nil {
+			break
+		}
+		one, status := call{client: c, command: d}, "QUEUED"
+		if d.name == "multi" {
+			status = "OK"
+		}
+		failed = c.settle(&one, c.status(status))
+	}
+	return failed
 }
 
 // refuse makes EXEC answer with an error if err is not nil. The first refusal counts.

@@ -23,6 +23,13 @@ type batch struct {
 	// commands. A watch that takes over an observer leaves nil in its place.
 	observers [][]*kv.Observer
 
+	// statuses has MULTI and the queued commands that have come since the last call. Their answers must wait
+	// for those of the calls. The transaction holds the memory for them.
+	statuses []*command
+	// settles says that a call changes the connection as it is answered, which a later MULTI must wait for.
+	settles bool
+
+	commands     int // Those of the calls. An EXEC counts as those of its transaction.
 	cost, weight int // The sums of those of the calls.
 	lifetimes    int // How many the calls have begun.
 
@@ -43,6 +50,11 @@ type access struct {
 func (c *client) take(q request) error {
 	next := c.server.find(c, q)
 	c.overdue = c.overdue || q.err == errBusy //nolint:errorlint // The reader wraps none.
+	if c.beginsBehind(next) {
+		c.multi, c.in.cost = &transaction{}, 0
+		c.batch.statuses = append(c.batch.statuses, next.command)
+		return nil
+	}
 	if c.multi != nil && !next.isNow() {
 		return c.queue(next)
 	}
@@ -63,8 +75,7 @@ func (c *client) take(q request) error {
 	b := &c.batch
 	b.countCopy(next)
 	b.cost, b.weight, c.in.cost = b.cost+next.cost, b.weight+next.weight, 0
-	b.calls = append(b.calls, next)
-	b.size += next.size
+	b.add(next)
 	if !next.shares() {
 		return c.carryOut()
 	}
@@ -79,13 +90,31 @@ func (c *client) take(q request) error {
 	return nil
 }
 
+// add appends a call, behind the statuses.
+func (b *batch) add(next *call) {
+	next.statuses, b.statuses = b.statuses, nil
+	b.calls, b.size = append(b.calls, next), b.size+next.size
+	b.commands += max(len(next.inner()), 1)
+	b.settles = b.settles || slices.ContainsFunc(next.inner(), func(one *call) bool {
+		return len(one.keys) == 0 || one.command.name == "watch"
+	})
+}
+
+// inner returns the commands that a call carries out: those of its transaction, or itself.
+func (c *call) inner() []*call {
+	if c.transaction != nil {
+		return c.transaction.calls
+	}
+	return []*call{c}
+}
+
 // joins reports whether a command may be in flight together with the batch, which KR1 decides.
 func (c *client) joins(next *call) bool {
 	b, l := &c.batch, &c.server.config.Limits
 	switch {
 	case len(b.calls) == 0:
 		return true
-	case !next.shares() || len(b.calls) >= l.Pipeline || b.size+next.size > l.Request:
+	case !next.shares() || b.commands >= l.Pipeline || b.size+next.size > l.Request:
 		return false
 	case b.copies.bytes+b.copyBytes(next) > l.Answer, next.weight > 0 && b.weight+next.weight > l.Value:
 		return false
@@ -115,6 +144,7 @@ func (c *client) carryOut() error {
 		b.copies.next(b.size)
 		b.calls, b.size, b.cost, b.weight, c.pending, c.matched = b.calls[:0], 0, 0, 0, nil, 0
 		b.waited, b.deadline, b.lifetimes = 0, time.Time{}, 0
+		b.statuses, b.settles, b.commands = nil, false, 0
 		if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
 			c.repay()
 		}
@@ -164,9 +194,9 @@ func (c *client) beginAll(ctx context.Context, now time.Time) {
 // not be written: the engine would drop the other changes of a client that has sent them and left.
 func (c *client) answerAll() (failed error) {
 	b := &c.batch
-	alone := len(b.calls) == 1 && c.in.in.Buffered() == 0 && c.ahead == nil
+	alone := len(b.calls) == 1 && len(b.statuses) == 0 && c.in.in.Buffered() == 0 && c.ahead == nil
 	for i, one := range b.calls {
-		one.alone = alone
+		one.alone, failed = alone, c.answerStatuses(one.statuses, failed)
 		if one.err == nil && one.then != nil {
 			one.err = one.finish()
 		}
@@ -181,12 +211,12 @@ func (c *client) answerAll() (failed error) {
 		}
 		b.calls[i] = nil // Frees the values that the call holds for its answer.
 	}
-	return failed
+	return c.answerStatuses(b.statuses, failed)
 }
 
 // writes reports whether a command, or one of its transaction, may change a key.
 func (c *call) writes() bool {
-	return c.command.write || c.transaction != nil && slices.ContainsFunc(c.transaction.calls, (*call).writes)
+	return c.command.write || slices.ContainsFunc(c.inner(), func(one *call) bool { return one.command.write })
 }
 
 // readOnly follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.

@@ -202,6 +202,7 @@ func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (e
 		for i, item := range o.Items {
 			made := i < len(t.edits) && t.edits[i].kind != keep
 			c.watchChange(keys[i], item, made, made && t.edits[i].continues())
+			c.batch.copies.note(keys[i], item)
 		}
 		err, _ := t.result.(error)
 		return t.result, err
