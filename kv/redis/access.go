@@ -6,9 +6,12 @@ import (
 	"io"
 	"math"
 	"net"
+	"os"
 	"time"
 
 	"github.com/tidwall/redcon"
+
+	"paxon/internal/ports"
 )
 
 // defaultUser is the only user.
@@ -48,23 +51,50 @@ func (c *client) handshake() bool {
 	all := &io.LimitedReader{
 		R: io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket), N: handshakeBytes,
 	}
-	conn := tls.Server(rewound{c.conn, all}, config)
+	below := &rewound{Conn: c.conn, from: all}
+	conn := tls.Server(below, config)
 	c.in.in.Reset(c)
 	if err := conn.HandshakeContext(c.base); err != nil {
 		c.refuse(refusedTLS, err, "closed a connection whose TLS handshake has failed")
 		return false
 	}
-	c.conn, c.more, all.N = conn, false, math.MaxInt64
+	c.conn, c.more, all.N = secured{conn, below}, false, math.MaxInt64
 	return true
 }
 
-// rewound is a connection whose first bytes are read again.
-type rewound struct {
-	net.Conn
-	from io.Reader
+// secured is a connection with TLS.
+type secured struct {
+	*tls.Conn
+	below *rewound
 }
 
-func (r rewound) Read(p []byte) (int, error) { return r.from.Read(p) }
+// Read returns all records that TLS has taken from the socket, so that their commands share a batch.
+func (s secured) Read(p []byte) (int, error) { return ports.ReadRecords(s.Conn, p, &s.below.polling) }
+
+// rewound is the connection below TLS. Its first bytes are read again.
+type rewound struct {
+	net.Conn
+	from    io.Reader
+	polling bool // See ports.ReadRecords.
+	filled  bool // The last bytes have filled the buffer of TLS.
+}
+
+func (r *rewound) Read(p []byte) (int, error) {
+	if r.polling {
+		return 0, os.ErrDeadlineExceeded
+	}
+	n, err := r.from.Read(p)
+	if n > 0 {
+		r.filled = n == len(p)
+	}
+	return n, err
+}
+
+// cutShort reports whether the last read has ended with the buffer of TLS, so that more may have arrived.
+func (c *client) cutShort() bool {
+	s, is := c.conn.(secured)
+	return is && s.below.filled
+}
 
 // refuseAll answers a few requests with an error. Libraries ignore errors of the requests that they send
 // first, so the caller would see none if the connection ended at once.

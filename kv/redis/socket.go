@@ -44,7 +44,7 @@ func (c *client) Read(p []byte) (int, error) {
 	}
 	c.batch.copies.forget()
 	n, err := c.receive(p)
-	c.more = n == len(p)
+	c.more = n == len(p) || c.cutShort()
 	return n, err
 }
 
@@ -60,12 +60,15 @@ func (c *client) readAhead() {
 		return
 	}
 	b := c.server.buffers.get(longBuffer)[:longBuffer]
-	n, _ := c.conn.Read(b) // The next read ends the connection.
+	n, err := c.conn.Read(b) // After an error, the next read ends the connection.
+	for more := 0; err == nil && n < len(b) && c.cutShort(); n += more {
+		more, err = c.conn.Read(b[n:])
+	}
 	if n == 0 {
 		c.server.buffers.put(b)
 		return
 	}
-	c.ahead, c.more = b[:n], n == len(b)
+	c.ahead, c.more = b[:n], n == len(b) || c.cutShort()
 	c.pace.Moved(n)
 }
 

@@ -11,6 +11,7 @@ import (
 	"os"
 	"sync"
 
+	"paxon/internal/ports"
 	"paxon/node/link"
 	"paxon/process"
 )
@@ -136,20 +137,14 @@ func (c *conn) Certifies(p process.ID) error {
 		c.network.self, named(other), ProcessName(c.network.cluster, p))
 }
 
-// Read implements net.Conn. TLS returns one record at a time. Read goes on with those that have arrived, so
-// that the links pass their packets on together.
+// Read implements net.Conn. It returns all records that have arrived, so that the links pass their packets
+// on together.
 func (c *conn) Read(p []byte) (int, error) {
 	if c.tls == nil {
 		return 0, errNoHandshake
 	}
 	c.below.begun = false
-	n, err := c.tls.Read(p)
-	c.below.polling = true
-	for more := n; more > 0 && n < len(p) && err == nil; n += more {
-		more, _ = c.tls.Read(p[n:]) // TLS repeats all errors but timeouts in the next call.
-	}
-	c.below.polling = false
-	return n, err
+	return ports.ReadRecords(c.tls, p, &c.below.polling)
 }
 
 // WhileIncomplete makes Read call a function before it waits for the rest of a record.
