@@ -15,5 +15,6 @@ func TestControl(t *testing.T) {
 		{"both write", "go-redis redigo", 0, behind(long, 24, "ECHO "+long)},
 		{"deep", "redigo", 0, behind(long[:100], 30_000, "GET s0")},
 		{"largest", "redigo", 32 << 20, behind(value(r, largest), 0, "")},
+		{"transactions", "redigo", 0, transactions(r, 200)},
 	})
 }

@@ -140,6 +140,27 @@ func mixed(r *rand.Rand, count, size int) (commands []string) {
 	return commands
 }
 
+// transactions returns so many, each on one key, with single commands between some of them.
+func transactions(r *rand.Rand, count int) (commands []string) {
+	forms := []string{
+		"HSET @ # #", "HINCRBY @ # 1", "HDEL @ # #", "HGET @ #", "HLEN @", "ZADD @ # # # #", "ZINCRBY @ 1 #",
+		"ZREM @ # #", "ZSCORE @ #", "ZRANGE @ 0 -1", "EXPIRE @ 1000", "PERSIST @", "TYPE @", "DEL @ @",
+	}
+	for range count {
+		key := []string{"h", "z"}[r.IntN(2)]
+		commands = append(append(commands, mixed(r, r.IntN(2), 10)...), "MULTI")
+		for range r.IntN(12) {
+			command := strings.ReplaceAll(forms[r.IntN(len(forms))], "@", key)
+			for strings.Contains(command, "#") {
+				command = strings.Replace(command, "#", fmt.Sprint(r.IntN(3)), 1)
+			}
+			commands = append(commands, command)
+		}
+		commands = append(commands, "EXEC")
+	}
+	return commands
+}
+
 // behind returns a counter, a value and its read, and then one command many times.
 func behind(value string, times int, command string) []string {
 	return append([]string{"INCR n", "SET s0 " + value, "GET s0"}, slices.Repeat([]string{command}, times)...)

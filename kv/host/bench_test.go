@@ -17,6 +17,7 @@ import (
 
 	"paxon/internal/ports"
 	"paxon/kv/host"
+	"paxon/node/secure"
 	"paxon/process"
 )
 
@@ -25,7 +26,7 @@ import (
 func BenchmarkEngines(b *testing.B) {
 	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine} {
 		b.Run(engine, func(b *testing.B) {
-			address := openThree(b, engine, engine != host.OrderedEngine)
+			address := openThree(b, engine, engine != host.OrderedEngine, secure.Files{})
 			b.Run("SET", func(b *testing.B) { load(b, address, "SET", 1) })
 			b.Run("MSET", func(b *testing.B) { load(b, address, "MSET", 10) })
 			b.Run("GET", func(b *testing.B) { load(b, address, "GET", 1) })
@@ -34,7 +35,7 @@ func BenchmarkEngines(b *testing.B) {
 }
 
 // openThree starts a cluster, and returns the address for clients of its first process.
-func openThree(b *testing.B, engine string, split bool) (address string) {
+func openThree(b *testing.B, engine string, split bool, redisTLS secure.Files) (address string) {
 	b.Helper()
 	links, err := ports.Free(3)
 	require.NoError(b, err)
@@ -42,7 +43,7 @@ func openThree(b *testing.B, engine string, split bool) (address string) {
 		p, err := host.Open(host.Config{
 			Cluster: "test", Process: id, Peers: map[process.ID]string{1: links[0], 2: links[1], 3: links[2]},
 			Dir: b.TempDir(), Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: patience,
-			SplitCommands: split,
+			SplitCommands: split, RedisTLS: redisTLS,
 		})
 		require.NoError(b, err)
 		b.Cleanup(func() { require.NoError(b, p.Close()) })

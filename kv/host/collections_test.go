@@ -13,6 +13,7 @@ import (
 
 	"paxon/internal/ports"
 	"paxon/kv/host"
+	"paxon/node/secure"
 )
 
 // BenchmarkCollections has the figures of docs/store.md for large hashes and sorted sets. One client sends
@@ -22,9 +23,9 @@ func BenchmarkCollections(b *testing.B) {
 		b.Run(store, func(b *testing.B) {
 			var address string
 			if store == "redis" {
-				address = startRedis(b)
+				address = startRedis(b, secure.Files{})
 			} else {
-				address = openThree(b, store, false)
+				address = openThree(b, store, false, secure.Files{})
 			}
 			client := redis.NewClient(&redis.Options{Addr: address, ReadTimeout: patience, MaxRetries: -1})
 			b.Cleanup(func() { require.NoError(b, client.Close()) })
@@ -36,7 +37,7 @@ func BenchmarkCollections(b *testing.B) {
 }
 
 // startRedis starts a redis-server, and returns its address once it listens.
-func startRedis(b *testing.B) (address string) {
+func startRedis(b *testing.B, files secure.Files) (address string) {
 	b.Helper()
 	free, err := ports.Free(1)
 	require.NoError(b, err)
@@ -44,6 +45,10 @@ func startRedis(b *testing.B) (address string) {
 	require.NoError(b, err)
 	server := exec.CommandContext(b.Context(), "redis-server", "--bind", ip, "--port", port,
 		"--dir", b.TempDir(), "--save", "", "--appendonly", "yes", "--appendfsync", "always")
+	if !files.IsZero() {
+		server.Args = append(server.Args, "--port", "0", "--tls-port", port,
+			"--tls-cert-file", files.Cert, "--tls-key-file", files.Key, "--tls-ca-cert-file", files.CA)
+	}
 	require.NoError(b, server.Start(), "install redis-server, or choose -bench Collections/ordered")
 	b.Cleanup(func() { _ = server.Wait() }) // The end of the context has killed it.
 	require.Eventually(b, func() bool {
