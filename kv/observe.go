@@ -53,7 +53,7 @@ func (x *Expiry) Observe(key string) *Observer {
 // unseen is the version of a change that the engine forgets although this process has not seen it.
 const unseen = math.MaxUint64
 
-// note tells the observers of a key of one of its versions. That of a deletion also shows that it has existed.
+// note tells the observers of a key of one of its versions. Even a deletion shows that it has existed.
 func (all *observers) note(key string, version uint64) {
 	if all.keys.Load() == 0 {
 		return

@@ -191,9 +191,10 @@ func joined(all iter.Seq2[backup.Item, error]) iter.Seq2[backup.Item, error] {
 func checkJoined(key string, item kv.Item) error {
 	v, err := kv.Decode(item.Value)
 	if err == nil && len(v.Data) > redis.DefaultValueBytes {
-		return fmt.Errorf("the sorted set %.200q has %d bytes: expected at most %d, because the engine ordered "+
-			"keeps it as one value: restore with the engine registers and splitCommands, and keep that engine, "+
-			"or divide the set there and take another backup", key, len(v.Data), redis.DefaultValueBytes)
+		return fmt.Errorf("the sorted set %.200q has %d bytes: expected at most %d, because the engine "+
+			"ordered keeps it as one value: restore with the engine registers and splitCommands, and keep "+
+			"that engine, or divide the set there and take another backup",
+			key, len(v.Data), redis.DefaultValueBytes)
 	}
 	return err
 }

@@ -126,8 +126,8 @@ func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
 	require.EqualValues(t, 2, s.Entries)
 }
 
-// lose takes a backup of a store of one process, and lets it go on. It returns the store that is restored from
-// that backup.
+// lose takes a backup of a store of one process, and lets it go on. It returns the store that is restored
+// from that backup.
 func lose(t *testing.T, p *host.Process, engine string, meanwhile func()) (*host.Process, *redis.Client) {
 	t.Helper()
 	var file bytes.Buffer

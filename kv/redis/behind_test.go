@@ -77,7 +77,8 @@ func TestAPipelineOfTransactionsAnswersAsItsCommandsAlone(t *testing.T) {
 // Transactions change the connection only when they are answered, so the next one must wait for that.
 func TestTrackingBeginsWithinAPipelineOfTransactions(t *testing.T) {
 	conn, in := raw(t, unsplit(t, kvtest.NewTransactional()))
-	write(t, conn, "HELLO 3\r\nMULTI\r\nGET a\r\nCLIENT TRACKING ON\r\nEXEC\r\nGET b\r\nMULTI\r\nEXEC\r\nQUIT\r\n")
+	write(t, conn, "HELLO 3\r\nMULTI\r\nGET a\r\nCLIENT TRACKING ON\r\nEXEC\r\n"+
+		"GET b\r\nMULTI\r\nEXEC\r\nQUIT\r\n")
 	rest, _ := in.ReadString(0) // The connection ends first.
 	require.Contains(t, rest, "invalidate\r\n*1\r\n$1\r\nb\r\n")
 }

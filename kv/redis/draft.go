@@ -3,8 +3,8 @@ package redis
 import "paxon/kv"
 
 // draft is a key while a transaction works on it. A hash or a sorted set stays open from one command to the
-// next, so each command costs only the fields that it names. It is encoded when a command needs all of it, and
-// at the end.
+// next, so each command costs only the fields that it names. It is encoded when a command needs all of it,
+// and at the end.
 type draft struct {
 	current      // While the draft is stale, its value has no data.
 	last    edit // The effect of the steps so far. While the draft is stale, its value has no data either.

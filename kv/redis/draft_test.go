@@ -79,7 +79,8 @@ func TestATransactionAnswersAsItsCommandsAlone(t *testing.T) {
 	} {
 		serve := func() func(string) string {
 			return talk(t, start(t, func(c *redis.Config) {
-				c.Engine, c.SplitCommands, c.Limits = open(), false, redis.Limits{Value: 14_000, Answer: 1 << 22}
+				c.Engine, c.SplitCommands = open(), false
+				c.Limits = redis.Limits{Value: 14_000, Answer: 1 << 22}
 			}))
 		}
 		alone, together, r := serve(), serve(), rand.New(rand.NewPCG(uint64(keys), 0))

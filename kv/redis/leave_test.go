@@ -16,8 +16,8 @@ import (
 	"paxon/kv/redis"
 )
 
-// lingering is an engine whose changes wait until the client has left. Each is made when its end is called, unless
-// its context has ended.
+// lingering is an engine whose changes wait until the client has left. Each is made when its end is called,
+// unless its context has ended.
 type lingering struct {
 	*kvtest.Memory
 	begun, left chan struct{}

@@ -76,8 +76,8 @@ func (c *client) beginsBehind(next *call) bool {
 		len(c.batch.calls) > 0 && !c.batch.settles && c.watched == nil && !c.tracking.on
 }
 
-// answerStatuses answers MULTI and queued commands, unless an earlier write has failed. It returns that error,
-// or the first of its own.
+// answerStatuses answers MULTI and queued commands, unless an earlier write has failed. It returns that
+// error, or the first of its own.
 func (c *client) answerStatuses(all []*command, failed error) error {
 	for _, d := range all {
 		if failed != nil {

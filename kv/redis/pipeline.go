@@ -216,7 +216,8 @@ func (c *client) answerAll() (failed error) {
 
 // writes reports whether a command, or one of its transaction, may change a key.
 func (c *call) writes() bool {
-	return c.command.write || slices.ContainsFunc(c.inner(), func(one *call) bool { return one.command.write })
+	writes := func(one *call) bool { return one.command.write }
+	return writes(c) || slices.ContainsFunc(c.inner(), writes)
 }
 
 // readOnly follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.

@@ -100,8 +100,8 @@ func (s *steps) apply(now []current, exec *call) ([]edit, any) {
 	for i := range now {
 		drafts[i].current = now[i]
 	}
-	// The results of all steps together are bounded, because they stay in memory until the engine has decided.
-	// So is the work, which holds up the changes of all clients.
+	// The results of all steps together are bounded, because they stay in memory until the engine has
+	// decided. So is the work, which holds up the changes of all clients.
 	held := 0
 	hold := func(bytes int) error {
 		if held += bytes; held > server.config.Limits.Answer {

@@ -50,7 +50,9 @@ func (s several) List(ctx context.Context, cursor uint64, count int) ([]string, 
 }
 
 // openProcesses starts three processes on sockets and disks.
-func openProcesses(tb testing.TB, unforced bool, adapt ...func(*node.RegistersConfig)) (all []*node.Registers) {
+func openProcesses(
+	tb testing.TB, unforced bool, adapt ...func(*node.RegistersConfig),
+) (all []*node.Registers) {
 	tb.Helper()
 	addresses, err := ports.Free(3)
 	require.NoError(tb, err)

@@ -11,8 +11,8 @@
 // after an hour. After other failures the pause doubles, up to 5 minutes.
 //
 // For the case that all processes stop, each also saves its lifetimes in its directory: as often, and at its
-// stop. The file "lifetimes" has all of them. Most saves only append a record to "lifetimes.journal", with the
-// lifetimes that are new and the time that has passed. So a process writes in proportion to its changes.
+// stop. The file "lifetimes" has all of them. Most saves only append a record to "lifetimes.journal", with
+// the lifetimes that are new and the time that has passed. So a process writes in proportion to its changes.
 //
 // Neither file has a time of day, so the time since the last save does not count. An old, damaged or missing
 // file therefore only makes keys expire later. So does a build that knows no journal.

@@ -24,7 +24,8 @@ func TestTheJournalHasFormat1(t *testing.T) {
 	path, all := fileIn(t), []kv.Lifetime{{Key: "k", Version: 2, ID: 3, Left: 4}}
 	_, err := save(path, slices.Values(all))
 	require.NoError(t, err)
-	require.NoError(t, appendRecord(path+journalSuffix, slices.Values(all), func() time.Duration { return 3 }))
+	passed := func() time.Duration { return 3 }
+	require.NoError(t, appendRecord(path+journalSuffix, slices.Values(all), passed))
 	b, err := os.ReadFile(path + journalSuffix)
 	require.NoError(t, err)
 	require.Equal(t, journal1, string(b))
