@@ -3,7 +3,6 @@ package docs
 import (
 	"bytes"
 	"context"
-	"encoding/gob"
 	"fmt"
 	"io"
 	"log/slog"
@@ -78,12 +77,12 @@ func (m shards) Snapshot() (machine.Snapshot, error) {
 		}
 		images[name] = image.Bytes()
 	}
-	return func(w io.Writer) error { return gob.NewEncoder(w).Encode(images) }, nil
+	return machine.MapImage(images), nil
 }
 
 func (m shards) Restore(r io.Reader) error {
-	var images map[string][]byte
-	err := gob.NewDecoder(r).Decode(&images)
+	images := map[string][]byte{}
+	err := machine.RestoreMap(images, r)
 	for name, shard := range m {
 		if err == nil {
 			err = shard.Restore(bytes.NewReader(images[name]))

@@ -7,7 +7,7 @@
 //	Requests     Open, Do, Submit, Session, Resume; Lead; Read, View, Wait; Truncate, Backup, Begin;
 //	             RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast;
 //	             SalvageBackup, for a stopped process
-//	Helpers      MapImage and RestoreMap, for a state that is a map
+//	Helpers      StructImage and RestoreStruct, for a state that is a struct; MapImage and RestoreMap
 //	Indications  the methods of the Machine
 //
 // Properties:

@@ -5,48 +5,55 @@ import (
 	"io"
 
 	"paxon/machine/internal/imaging"
-	"paxon/machine/state"
-	"paxon/register"
 )
 
-// MapImage copies a map, and returns a snapshot of the copy for RestoreMap. Equal maps give equal bytes, as a
-// variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
-// UTF-8.
+// StructImage copies a struct, and returns a snapshot of the copy for RestoreStruct. The copy is deep, so
+// Apply may go on and change values in place. Equal states give equal bytes, as a variant with liars demands.
 //
-// A value may be a number, a string, a time, a type with MarshalBinary and UnmarshalBinary, or a slice, map,
-// pointer or struct of such values. A time keeps its zone, and a local one its offset. A writer that is a
-// hash.Hash gets no zones. Two pointers to one value are restored as two values. An embedded pointer that is
-// nil may be restored as a zero struct. The option omitempty restores an empty slice or map as nil. It
-// restores a value such as a decimal of 0.00 as zero, if the type's own method Equal takes both for equal. A
-// pointer that is not nil never comes back as nil.
+// A field may be a number, a string of any bytes, a time, a type with MarshalBinary and UnmarshalBinary, or a
+// slice, map, pointer or struct of such values. A type with only MarshalText or MarshalBinary is stored as if
+// it lacked that method. Locks, and unexported channels and functions, are left out.
 //
-// The snapshot fails for a value that would come back changed or not at all, and the replica keeps its
-// history. Examples are an unexported field, a struct in an interface, a cycle, and a field whose name a
-// later field has too. The replica warns once of a number or a list in an interface. The tag `msgpack:"-"`
-// exempts a field, and `msgpack:",exported"` the unexported fields within it. A change that an error advises
-// may alter the bytes. With Config.DigestEvery, follow "Change the bytes of a snapshot" in docs/upgrade.md.
+// The snapshot fails for a value that would come back changed or not at all. Its error names the field, and
+// the replica keeps its history. Examples are an unexported field, an int or a struct in an interface, two
+// pointers to one value, a time in a named zone as a key, and a field whose name a later field has too.
+// These tags lift a refusal:
 //
-// The copy is deep, so Apply may change values in place. But it shares each []byte and json.RawMessage of a
-// type without maps, pointers and interfaces, once the unwritten images of that type of map have copied
-// 4 MiB. If Apply changes such bytes before they are written, that snapshot fails, and the process copies
-// them for all later ones.
+//	`msgpack:"-"`            the field is not stored
+//	`msgpack:",exported"`    the unexported fields within the field are not stored
+//	`msgpack:",immutable"`   what the field refers to never changes, so other fields may share it; on a field
+//	                         _ struct{}, it says so of each pointer to that struct
+//
+// "Encoding a snapshot" in docs/machines.md lists the few differences that remain, such as the zone of a
+// local time. A change that an error advises may alter the bytes. With Config.DigestEvery, follow "Change the
+// bytes of a snapshot" in docs/upgrade.md.
+//
+// The copy shares each []byte and json.RawMessage in the values of a map, if their type has no maps, pointers
+// and interfaces, and once the unwritten images of that type of map have copied 4 MiB. If Apply changes such
+// bytes before they are written, that snapshot fails, and the process copies them for all later ones.
+func StructImage[S any](state *S) Image { return imaging.OfStruct(state) }
+
+// RestoreStruct replaces the stored fields of a struct by those of a StructImage. It leaves locks, channels,
+// functions and fields with the tag `msgpack:"-"` as they are. It also reads a struct that encoding/gob has
+// written, so a program can change over. It takes no byte of r beyond the image, so r should have a buffer,
+// as the reader that a machine gets has.
+//
+// The types may have gained or lost fields since the image. An added field is zero, but an added map of the
+// struct itself, or of a struct within it, is empty. RestoreStruct fails for a number that no longer fits its
+// type, for an unexported field, and for a field that is renamed without a tag for its old name. A build that
+// removes one field and adds another must declare the first: _ struct{} `msgpack:"Old"`.
+func RestoreStruct[S any](state *S, r io.Reader) error { return imaging.RestoreStruct(state, r) }
+
+// ErrOtherImage says that RestoreStruct has met a snapshot of neither StructImage nor encoding/gob. The
+// struct is then zero, with empty maps, so that a program can go on to read its earlier format into it.
+var ErrOtherImage = imaging.ErrOtherImage
+
+// MapImage is StructImage for a state that is one map. RestoreMap reads its snapshot. Of two calls, neither
+// sees the pointers that their maps share, so put several maps into a struct.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image { return imaging.OfMap(m) }
 
-// RestoreMap replaces the entries of a map, which must not be nil, by those of a MapImage. That image must be
-// the rest of r. RestoreMap also reads a map that encoding/gob has written, so a program can change over.
-//
-// The values may have gained or lost fields since the image. RestoreMap fails for a number that no longer
-// fits its type, for an unexported field, and for a field that is renamed without a tag for its old name. A
-// build that removes one field and adds another must declare the first: _ struct{} `msgpack:"Old"`.
+// RestoreMap is RestoreStruct for a MapImage, or for a map that encoding/gob has written. It replaces the
+// entries of the map, which must not be nil.
 func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, r io.Reader) error {
 	return imaging.RestoreMap(m, r)
-}
-
-// warning gives the body of an image the log of the replica.
-func (h *host) warning(write state.ImageWriter) state.ImageWriter {
-	return func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
-		return write(next, head, func(w io.Writer) error {
-			return body(imaging.Warning(w, h.node.Log(), &h.counts.warned))
-		})
-	}
 }

@@ -16,16 +16,13 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/machine"
-	"paxon/node/nodetest"
 )
 
 func imageOf[V any](v V) machine.Image { return machine.MapImage(map[string]V{"k": v}) }
@@ -76,6 +73,7 @@ func TestAValueThatWouldBeLostFailsTheImage(t *testing.T) {
 		"a fmt.Stringer: it would not come back":         imageOf[fmt.Stringer](time.Second),
 		"a interface {}: it would not come back":         imageOf[any](map[int]string{1: "a"}),
 		"cell: an interface forgets":                     imageOf[any]([]any{cell{}}),
+		"a [1]int: an interface forgets":                 imageOf(map[any]int{[1]int{}: 1}),
 		"cell: it is part of a cycle":                    imageOf(ring),
 		"{}: it is part of a cycle":                      imageOf(loop),
 		"cannot set":                                     imageOf(struct{ *branch }{&branch{}}),
@@ -97,7 +95,7 @@ func TestOtherValuesKeepTheirImages(t *testing.T) {
 	comesBack(t, struct{ Sum big.Int }{*big.NewInt(7)})
 	comesBack(t, struct{ Err error }{errors.New("no")})
 	comesBack[any](t, map[string]any{"a": []any{1.5, "b", true, nil}})
-	busy := &cached{Balance: 1, changed: make(chan bool), notify: func() {}, exempt: 1, Any: 2}
+	busy := &cached{Balance: 1, changed: make(chan bool), notify: func() {}, exempt: 1, Any: int8(2)}
 	assert.Equal(t, &cached{Balance: 1, Any: int8(2)}, valueOf[*cached](t, imageOf(busy)))
 
 	sum, nested := big.NewInt(7), newTree(newTree(nil))
@@ -107,27 +105,6 @@ func TestOtherValuesKeepTheirImages(t *testing.T) {
 	clear(nested.Any.(map[string]any))
 	assert.Equal(t, big.NewInt(7), valueOf[*big.Int](t, ofSum))
 	assert.Equal(t, newTree(newTree(nil)), valueOf[*tree](t, ofTree))
-}
-
-func TestAReplicaWarnsOnceOfAnInterface(t *testing.T) {
-	log, logged := test.NewNullLogger()
-	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
-		c.Node.Logger = log
-		m.snapshot = func(machine.Image) (machine.Image, error) { return imageOf(&cached{Any: 1}), nil }
-	}, func(c *cluster) {
-		for i := range 2 {
-			c.do(c.at[1], "a", i+1)
-			c.truncate(1)
-		}
-		synctest.Wait()
-		var fields []string
-		for _, e := range logged.AllEntries() {
-			if text, is := strings.CutPrefix(e.Message, "MapImage: machine_test.cached."); is {
-				fields = append(fields, strings.Fields(text)[0])
-			}
-		}
-		assert.Equal(c.t, []string{"Any"}, fields)
-	})
 }
 
 // level has its methods on the pointer.
@@ -222,7 +199,7 @@ func TestAnUnreadableImageFails(t *testing.T) {
 	}
 	for i, image := range []machine.Image{
 		imageOf(job{Name: "a"}), imageOf([]job{{}}), imageOf(struct{ *time.Time }{}),
-		imageOf(color(0)), imageOf([]color{1, 0}), imageOf(parsed(1)), imageOf(map[any]int{[1]int{}: 1}),
+		imageOf(color(0)), imageOf([]color{1, 0}), imageOf(parsed(1)),
 		machine.MapImage(map[color]int{0: 1}),
 	} {
 		assert.ErrorContains(t, image(io.Discard), "it would not come back", i)
@@ -267,9 +244,11 @@ func (l *letters) UnmarshalBinary(b []byte) error {
 // pauseOf counts the allocations for each element of a list, while commands wait.
 func pauseOf[V any](t *testing.T, element V) int {
 	t.Helper()
-	list := slices.Repeat([]V{element}, 1000)
+	list := struct {
+		Of []V `msgpack:",immutable"`
+	}{slices.Repeat([]V{element}, 1000)}
 	comesBack(t, list)
-	return int(testing.AllocsPerRun(1, func() { imageOf(list) })) / len(list)
+	return int(testing.AllocsPerRun(1, func() { imageOf(list) })) / len(list.Of)
 }
 
 func TestThePauseOnlyCopies(t *testing.T) {

@@ -2,6 +2,7 @@ package machine_test
 
 import (
 	"fmt"
+	"hash/fnv"
 	"io"
 	"math/big"
 	"net/netip"
@@ -84,7 +85,10 @@ func TestAValueHasComeBackIfItsEqualSaysSo(t *testing.T) {
 	} {
 		assert.NoError(t, image(io.Discard), name)
 	}
-	assert.Equal(t, "\x00\x01\x01\xa1k\x80", written(t, omitting(zero)).String(), "as 2528be8a writes it")
+	digest, released := fnv.New64(), fnv.New64()
+	assert.NoError(t, omitting(zero)(digest))
+	_, _ = io.WriteString(released, "\x00\x01\x01\xa1k\x80")
+	assert.Equal(t, released.Sum64(), digest.Sum64(), "as 2528be8a hashes it")
 }
 
 // money looks empty in each currency.

@@ -114,7 +114,8 @@ func TestAPointerThatWouldBeNilFailsTheImage(t *testing.T) {
 		"a *msgpack.RawMessage: its value":       imageOf(&msgpack.RawMessage{0xc0}),
 		"a *machine_test.null is written as nil": imageOf(&null{}),
 		"a *error: a pointer to nil":             imageOf(new(error)),
-		"a *interface {}: a pointer to nil":      imageOf(new(any([]int(nil)))),
+		"a *interface {}: a pointer to nil":      imageOf(new(any)),
+		"a []int: an interface forgets":          imageOf(new(any([]int(nil)))),
 		"regexp.Regexp: an interface forgets":    imageOf[any](regexp.MustCompile("")),
 		"url.URL: an interface forgets":          imageOf[fmt.Stringer](&url.URL{}),
 	} {

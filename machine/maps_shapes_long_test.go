@@ -84,7 +84,7 @@ func drawField(r *rand.Rand, self string, earlier []string) (name, declaration, 
 	name = pick(r, "A", "A", "A", "B", "B", "B", "C", "D", "e", self)
 	kind := pick(r, "int", "int", "int", "string", "string", "[]int", "map[string]int", "map[string]int",
 		"*int", "*[]int", "any", "time.Time", "*time.Time", "netip.Addr", "[]byte", "[]time.Time",
-		"map[string]time.Time")
+		"map[string]time.Time", "secret", "*level")
 	if len(earlier) > 0 && r.IntN(4) == 0 {
 		kind = pick(r, "", "*", "[]", "[1]", "map[string]") + pick(r, earlier...)
 	}

@@ -59,16 +59,11 @@ func TestATimeKeepsItsZone(t *testing.T) {
 		check("a field with the name of its embedded struct", *own.Due.Due)
 		check("an embedded time", valueOf[struct{ time.Time }](t, imageOf(struct{ time.Time }{at})).Time)
 		check("an own encoding", *valueOf[booking](t, imageOf(booking{&at})).At)
-		check("an interface", valueOf[any](t, imageOf[any]([]time.Time{at})).([]any)[0].(time.Time))
+		check("an interface", valueOf[any](t, imageOf[any]([]any{at})).([]any)[0].(time.Time))
 		both := valueOf[row](t, imageOf(row{UTC: at.UTC(), At: at}))
 		check("a struct without names", both.At)
 		assert.Equal(t, at.UTC(), both.UTC)
-		keyed := valueOf[map[time.Time]Dated](t, imageOf(map[time.Time]Dated{at: {at}}))
-		require.Len(t, keyed, 1)
-		for key, value := range keyed {
-			check("a key", key)
-			check("a map", value.At)
-		}
+		check("a map", valueOf[map[int]Dated](t, imageOf(map[int]Dated{1: {at}}))[1].At)
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -28,7 +27,6 @@ type counts struct {
 	silence                  silence
 	// These are why the last image could not be written, fetched or hashed. Each is nil after a success.
 	unwritten, unfetched, undigested atomic.Pointer[error]
-	warned                           sync.Map // Its keys are the warnings of MapImage.
 }
 
 const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +
@@ -109,7 +107,7 @@ func (w worker) writeImage(capture func() (saver, error), to state.ImageWriter) 
 		return state.Base{}, err
 	}
 	w.applier.signal()
-	return save(w.warning(w.counts.silence.watching(to)))
+	return save(w.counts.silence.watching(to))
 }
 
 func (w worker) Sync(done func()) {

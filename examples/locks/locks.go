@@ -3,8 +3,8 @@ package main
 import (
 	"bytes"
 	"encoding/binary"
-	"encoding/gob"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 
@@ -95,30 +95,23 @@ func (m *locks) refusal(q request) string {
 	return ""
 }
 
-// Snapshot copies the locks, because Apply goes on while the image is written. The image has a zero byte,
-// Changes, and the locks in the order of their names. So all replicas write the same bytes.
-func (m *locks) Snapshot() (machine.Image, error) {
-	head, held := binary.BigEndian.AppendUint64([]byte{0}, m.Changes), machine.MapImage(m.Held)
-	return func(w io.Writer) error {
-		if _, err := w.Write(head); err != nil {
-			return err
-		}
-		return held(w)
-	}, nil
-}
+// Snapshot copies the locks, because Apply goes on while the image is written.
+func (m *locks) Snapshot() (machine.Image, error) { return machine.StructImage(m), nil }
 
-// Restore replaces the locks by those of an image. One without the zero byte is an earlier build's, in gob.
+// Restore replaces the locks by those of an image. Earlier builds have written gob, which RestoreStruct
+// reads, or a zero byte, Changes and a MapImage.
 func (m *locks) Restore(r io.Reader) error {
-	*m = *newLocks()
-	var head [9]byte
-	if _, err := io.ReadFull(r, head[:]); err != nil {
+	image, err := io.ReadAll(r)
+	if err != nil {
 		return err
 	}
-	if head[0] != 0 {
-		return gob.NewDecoder(io.MultiReader(bytes.NewReader(head[:]), r)).Decode(m)
+	const head = 1 + 8
+	err = machine.RestoreStruct(m, bytes.NewReader(image))
+	if !errors.Is(err, machine.ErrOtherImage) || len(image) < head || image[0] != 0 {
+		return err
 	}
-	m.Changes = binary.BigEndian.Uint64(head[1:])
-	return machine.RestoreMap(m.Held, r)
+	m.Changes = binary.BigEndian.Uint64(image[1:])
+	return machine.RestoreMap(m.Held, bytes.NewReader(image[head:]))
 }
 
 func encode[T request | result](value T) []byte {

@@ -98,3 +98,12 @@ func TestAnImageInGobIsRestoredAndWrittenInOrder(t *testing.T) {
 	}
 	require.Equal(t, images[0].Bytes(), images[1].Bytes())
 }
+
+// Commit 563d37ee has written this image.
+func TestAnImageWithAHeadIsRestored(t *testing.T) {
+	const image = "\x00\x00\x00\x00\x00\x00\x00\x00\x03" +
+		"\x00\x01\x01\xa1a\x83\xa5Owner\xa3ann\xa5Fence\x01\xa7Version\x02"
+	m := &locks{Held: map[string]lock{"stale": {}}}
+	require.NoError(t, m.Restore(strings.NewReader(image)))
+	require.Equal(t, &locks{map[string]lock{"a": {"ann", 1, 2}}, 3}, m)
+}

@@ -2,13 +2,12 @@ package machinetest_test
 
 import (
 	"bytes"
-	"encoding/gob"
-	"fmt"
 	"io"
 	"os"
 	"regexp"
-	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -16,44 +15,46 @@ import (
 	"paxon/machine/machinetest"
 )
 
-// recent keeps the last 100 commands, and counts all.
-type recent struct {
-	Lines []string
-	Total int
+// registry has the address of each service, until its lease ends.
+type registry struct {
+	Addresses map[string]string
+	Leases    map[string]time.Time
 }
 
-func (m *recent) Apply(c machine.Command) []byte {
-	m.Lines = append(m.Lines[max(0, len(m.Lines)-99):], string(c.Bytes))
-	m.Total++
-	return fmt.Appendf(nil, "%d, the oldest is %q", m.Total, m.Lines[0])
+func newRegistry() *registry { return &registry{map[string]string{}, map[string]time.Time{}} }
+
+// Apply registers a service for "web 10.0.0.1:80", and looks it up for "web".
+func (m *registry) Apply(c machine.Command) []byte {
+	name, address, registers := strings.Cut(string(c.Bytes), " ")
+	if registers {
+		m.Addresses[name] = address
+		m.Leases[name] = c.Time.Add(time.Minute)
+	} else if c.Time.After(m.Leases[name]) {
+		delete(m.Addresses, name)
+		delete(m.Leases, name)
+	}
+	return []byte(m.Addresses[name])
 }
 
-func (m *recent) Snapshot() (machine.Snapshot, error) {
-	copied := recent{slices.Clone(m.Lines), m.Total} // Apply goes on while the copy is written.
-	return func(w io.Writer) error { return gob.NewEncoder(w).Encode(copied) }, nil
-}
+func (m *registry) Snapshot() (machine.Snapshot, error) { return machine.StructImage(m), nil }
+func (m *registry) Restore(r io.Reader) error           { return machine.RestoreStruct(m, r) }
 
-func (m *recent) Restore(r io.Reader) error {
-	*m = recent{} // Gob leaves a field unchanged if the snapshot has its zero value.
-	return gob.NewDecoder(r).Decode(m)
-}
-
-func TestRecent(t *testing.T) {
-	large := bytes.Repeat([]byte("x"), 100_000)
-	commands := [][]byte{[]byte("\xff"), []byte("one"), {}, large, []byte("two")}
-	empty := func() machine.Machine { return &recent{} }
+func TestRegistry(t *testing.T) {
+	large := append([]byte("db "), bytes.Repeat([]byte("x"), 100_000)...)
+	commands := [][]byte{[]byte("web \xff"), []byte("web"), {}, large, []byte("db"), []byte("web")}
+	empty := func() machine.Machine { return newRegistry() }
 	if err := machinetest.CheckMachine(empty, commands); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// TestTheManualShowsThisFile compares the code under "Add snapshots to a program" with the code above.
+// TestTheManualShowsThisFile compares the registry of the manual, and its test, with the code above.
 func TestTheManualShowsThisFile(t *testing.T) {
 	page, err := os.ReadFile("../../docs/machines.md")
 	require.NoError(t, err)
 	source, err := os.ReadFile("manual_test.go")
 	require.NoError(t, err)
-	section := regexp.MustCompile(`(?s)\n## Add snapshots to a program\n.*?\n## `).Find(page)
+	section := regexp.MustCompile(`(?s)\n## A larger state\n.*?\n### Convert `).Find(page)
 	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(section, -1)
 	require.Len(t, blocks, 2)
 	for _, block := range blocks {

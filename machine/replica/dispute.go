@@ -24,7 +24,7 @@ func (e *DisputeError) Error() string {
 	}
 	return fmt.Sprintf("machine: %v have different snapshots of instance %d: expected the same bytes: "+
 		"the Snapshot of the machine is not deterministic%s: no replica can catch up by such a snapshot: "+
-		"remove map order from it (machine.MapImage sorts keys, encoding/gob does not)",
+		"remove map order from it (machine.StructImage sorts keys, encoding/gob does not)",
 		e.Processes, e.Cut, unless)
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/zeebo/xxh3"
 )
 
-// A copy of each []byte would double the memory of a store. So MapImage copies only the first few MiB, and
+// A copy of each []byte would double the memory of a store. So an image copies only the first few MiB, and
 // shares the rest with the machine. It sums the hashes of the slices while commands wait, and again as it
 // writes them. If the sums differ, Apply has changed some bytes, and the image fails.
 

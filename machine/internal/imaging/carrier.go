@@ -1,9 +1,7 @@
 package imaging
 
 import (
-	"bufio"
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -112,21 +110,21 @@ func pieceOf(value []byte) ([]byte, error) {
 	}
 }
 
-// shortest returns the key for the carriers, which all repeat it.
-func shortest[K cmp.Ordered](keys []K) K {
-	if reflect.TypeFor[K]().Kind() != reflect.String {
-		return keys[len(keys)-1] // NaN would come first.
+// shortest returns the key for the carriers, which all repeat it. Order is that of the image.
+func shortest(keys reflect.Value, order []int) reflect.Value {
+	if keys.Type().Elem().Kind() != reflect.String {
+		return keys.Index(order[len(order)-1]) // NaN would come first.
 	}
-	return slices.MinFunc(keys, func(a, b K) int {
-		return reflect.ValueOf(a).Len() - reflect.ValueOf(b).Len()
-	})
+	return keys.Index(slices.MinFunc(order, func(a, b int) int {
+		return keys.Index(a).Len() - keys.Index(b).Len()
+	}))
 }
 
 // readCarriers returns the zones, and how many of the entries have carried them.
-func readCarriers[K any](r *bufio.Reader, entries int) (zones []byte, carriers int, err error) {
+func readCarriers(r source, key reflect.Type, entries int) (zones []byte, carriers int, err error) {
 	d := msgpack.NewDecoder(r)
 	for carriers < entries {
-		if err := decodeInto(d, new(K)); err != nil {
+		if err := decodeInto(d, reflect.New(key).Interface()); err != nil {
 			return nil, 0, err
 		}
 		value, err := d.DecodeRaw()

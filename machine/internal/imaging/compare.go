@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// Embedding and tags can make the library lose a field without an error. So MapImage decodes each value of
+// Embedding and tags can make the library lose a field without an error. So an image decodes each value of
 // such a type, and compares the result with the original.
 
 // suspect is a field that the library may lose.
@@ -82,8 +82,8 @@ func mayLookEmpty(t reflect.Type) bool {
 	return coded || isOpaque(t) || t.Kind() == reflect.Interface || has[interface{ IsZero() bool }](t)
 }
 
-// comparer compares values with what RestoreMap makes of them. It accepts the differences that the comment
-// of MapImage names.
+// comparer compares values with what a restore makes of them. It accepts the differences that
+// "Encoding a snapshot" in docs/machines.md names.
 type comparer struct {
 	suspects []suspect
 	forms    map[reflect.Type]*form

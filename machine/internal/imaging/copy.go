@@ -5,26 +5,27 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
-	"slices"
-	"strings"
 	"time"
-
-	"github.com/vmihailenco/msgpack/v5"
 )
 
-// copier detaches the values of MapImage from the machine, and finds those that RestoreMap would not bring
+// copier detaches the values of an image from the machine, and finds those that a restore would not bring
 // back. It makes one function for each type, so that a value costs no look at its type.
 type copier struct {
 	plans    map[site]*detach
 	depth    int
 	path     map[[2]any]bool // The types and addresses that enclose the present value, below cycleDepth.
-	warnings []string
+	shared   *sharing        // It is nil, except in the pause.
+	optional []*use
+	layouts  layouts
+	trip     trip
 	err      error
 	bytes    detach // The plan of a []byte, unless the copy is deep.
 	deep     bool   // Even a []byte is copied.
 	paused   bool   // Commands wait, so the plans only copy. Later plans check the copy.
 	doubts   bool   // Only decoding a whole value shows whether it can be read.
 	compares bool   // Only a comparison with the decoded value shows whether all has come back.
+	replaces bool   // Some plan changes its value, even if it only checks the copy.
+	zoned    bool   // Some time may have another zone than UTC.
 	suspects []suspect
 }
 
@@ -41,22 +42,26 @@ const cycleDepth = 200
 
 // newCopier returns a copier for the time in which commands wait.
 func newCopier(deep bool, bytes detach) *copier {
-	return &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}, deep: deep, bytes: bytes, paused: true}
+	return &copier{
+		plans: map[site]*detach{}, path: map[[2]any]bool{}, layouts: layouts{},
+		deep: deep, bytes: bytes, paused: true,
+	}
+}
+
+// endPause makes the later plans check the copy.
+func (c *copier) endPause() {
+	c.paused, c.replaces = false, false
+	c.bytes, c.shared = nil, nil
+	c.plans = map[site]*detach{}
 }
 
 func (at site) refusal(why, remedy string) error {
-	return fmt.Errorf("machine: MapImage cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
+	return fmt.Errorf("machine: a snapshot cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
 		"`msgpack:\"-\"`: with DigestEvery, see \"Change the bytes of a snapshot\" in docs/upgrade.md",
 		at.name, at.Type, why, remedy)
 }
 
 func (c *copier) fail(at site, why, remedy string) { c.err = cmp.Or(c.err, at.refusal(why, remedy)) }
-
-func (c *copier) warn(name, what string) {
-	if text := name + " " + what; !slices.Contains(c.warnings, text) {
-		c.warnings = append(c.warnings, text)
-	}
-}
 
 func (c *copier) run(d detach, v reflect.Value) {
 	if d != nil && c.err == nil {
@@ -70,11 +75,17 @@ func (c *copier) plan(at site) detach {
 	}
 	d := new(detach)
 	c.plans[at], *d = d, func(v reflect.Value) { c.run(*d, v) } // For a type that contains itself.
-	c.doubts = c.doubts || decodesItself(at.Type) != encodesItself(at.Type)
+	c.doubts = c.doubts || decodesItself(at.Type) != hasEncoder(at.Type)
 	kind := at.Type.Kind()
 	coded := kind != reflect.Pointer && encodesItself(at.Type) || isOpaque(at.Type)
+	isTime := at.Type == reflect.TypeFor[time.Time]()
+	if coded && !isTime && !c.paused {
+		c.zoned = c.zoned || mayHoldTime(at.Type, map[reflect.Type]bool{})
+	}
 	switch {
-	case at.Type == reflect.TypeFor[time.Time](), c.paused && isFlat(at.Type),
+	case isTime && !c.paused:
+		*d = c.noteZone
+	case isTime, c.paused && isFlat(at.Type),
 		!c.paused && at.Type == reflect.TypeFor[error]():
 		*d = nil
 	case !c.deep && (at.Type == reflect.TypeFor[[]byte]() || at.Type == reflect.TypeFor[json.RawMessage]()):
@@ -90,11 +101,26 @@ func (c *copier) plan(at site) detach {
 	case kind == reflect.Array:
 		*d = c.ofElements(at)
 	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map:
-		*d = c.acyclic(at, c.ofReference(at))
+		*d = c.acyclic(at, c.shared.watch(at, c.ofReference(at)))
+	case kind == reflect.Func, kind == reflect.Chan, kind == reflect.Complex64, kind == reflect.Complex128:
+		*d = c.byTrial(at)
 	default:
 		*d = nil
 	}
 	return *d
+}
+
+func (c *copier) noteZone(v reflect.Value) {
+	t, _ := reflect.TypeAssert[time.Time](v)
+	c.zoned = c.zoned || t.Location() != time.UTC
+}
+
+// byTrial names the field of a type that the library only knows if a function is registered for it.
+func (c *copier) byTrial(at site) detach {
+	if c.paused {
+		return nil
+	}
+	return func(v reflect.Value) { c.restored(at, v) }
 }
 
 // isFlat reports whether an assignment copies all of a value that can change.
@@ -129,25 +155,54 @@ func (c *copier) ofReference(at site) detach {
 		return c.ofFragilePointer(at, element)
 	case !c.paused && element == nil && key == nil:
 		return nil
-	case at.Type.Kind() == reflect.Pointer:
+	case at.Type.Kind() == reflect.Map:
+		return c.ofMap(at.Type, key, element)
+	case at.Type.Kind() == reflect.Pointer && c.paused:
 		return func(v reflect.Value) { v.Set(c.copied(element, v.Elem()).Addr()) }
-	case at.Type.Kind() == reflect.Slice:
-		elements := c.ofElements(at)
-		return func(v reflect.Value) {
-			v.Set(reflect.AppendSlice(v.Slice3(0, 0, 0), v))
-			c.run(elements, v)
-		}
+	case at.Type.Kind() == reflect.Pointer:
+		return func(v reflect.Value) { element(v.Elem()) }
+	case !c.paused:
+		return c.ofElements(at)
 	}
+	elements, spare := c.ofElements(at), reflect.New(at.Type).Elem()
 	return func(v reflect.Value) {
-		m := reflect.MakeMapWithSize(at.Type, v.Len())
-		k, e := reflect.New(at.Type.Key()).Elem(), reflect.New(at.Type.Elem()).Elem()
-		for entry := v.MapRange(); entry.Next(); m.SetMapIndex(k, e) {
+		n := v.Len()
+		if n == 0 {
+			return
+		}
+		spare.Set(v)
+		v.SetZero()
+		v.Grow(n) // Unlike MakeSlice, it allocates only the elements.
+		v.SetLen(n)
+		reflect.Copy(v, spare)
+		spare.SetZero()
+		c.run(elements, v)
+	}
+}
+
+func (c *copier) ofMap(t reflect.Type, key, element detach) detach {
+	keys, elements := spares{of: t.Key()}, spares{of: t.Elem()}
+	return func(v reflect.Value) {
+		var m reflect.Value
+		if c.paused || c.replaces && v.Len() > 0 {
+			m = reflect.MakeMapWithSize(t, v.Len())
+			defer v.Set(m)
+		}
+		if v.Len() == 0 {
+			return
+		}
+		k, e := keys.get(), elements.get()
+		for entry := v.MapRange(); entry.Next(); {
 			k.SetIterKey(entry)
 			e.SetIterValue(entry)
 			c.run(key, k)
 			c.run(element, e)
+			if m.IsValid() {
+				m.SetMapIndex(k, e)
+			}
 		}
-		v.Set(m)
+		keys.put(k)
+		elements.put(e)
 	}
 }
 
@@ -191,10 +246,16 @@ func (c *copier) ofStruct(at site) detach {
 	for _, f := range written {
 		field := siteOf(at.Type, f)
 		d := c.plan(field)
+		if isImmutable(f) {
+			d = c.shared.ignore(d)
+		}
+		if !c.paused && f.IsExported() && mayOmit(at.Type, f) {
+			d = c.noteUse(f, d)
+		}
 		if !f.IsExported() && (f.Type.Kind() != reflect.Struct || encodesItself(f.Type) || isOpaque(f.Type)) {
 			d = func(v reflect.Value) {
 				if !v.IsZero() {
-					c.fail(field, "RestoreMap cannot set it", "give the field an exported name")
+					c.fail(field, "a restore cannot set it", "give the field an exported name")
 				}
 			}
 		}
@@ -221,118 +282,4 @@ func (c *copier) suspect(t reflect.Type) {
 		// An embedded pointer stays nil unless the image has one of its fields.
 		c.compares = c.compares || mayFlatten(f) && f.Type.Kind() == reflect.Pointer
 	}
-}
-
-// try turns an error or a panic of encoding and decoding into a refusal.
-func (at site) try(code func() error) (err error) {
-	defer func() {
-		if why := cmp.Or[any](recover(), err); why != nil {
-			err = at.refusal(fmt.Sprintf("it would not come back (%v)", why), "use a concrete type with "+
-				"named, exported fields, or with an UnmarshalBinary that reads all that MarshalBinary writes")
-		}
-	}()
-	return code()
-}
-
-// restored encodes a value, and decodes it again.
-func (c *copier) restored(at site, v reflect.Value) reflect.Value {
-	back := reflect.New(at.Type).Elem()
-	c.err = cmp.Or(c.err, at.try(func() error {
-		var b strings.Builder
-		if err := newEncoder(&b).EncodeValue(v); err != nil {
-			return err
-		}
-		return msgpack.NewDecoder(strings.NewReader(b.String())).DecodeValue(back)
-	}))
-	return back
-}
-
-// These refuse a struct that exports nothing.
-const (
-	comesBackEmpty = "it would come back empty"
-	exportOrEncode = "export its fields, or add MarshalBinary and UnmarshalBinary"
-)
-
-// byEncoding copies a value whose methods, or functions registered with the library, know its inside.
-func (c *copier) byEncoding(at site) detach {
-	var beside []reflect.StructField // The methods of an embedded type know nothing of these.
-	embedded := func(f reflect.StructField) bool { return f.Anonymous && encodesItself(f.Type) }
-	if at.Type.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
-		written, omitted := stateFields(at.Type)
-		beside = slices.DeleteFunc(append(written, omitted...), embedded)
-	}
-	var hidden []reflect.StructField
-	if !encodesItself(at.Type) {
-		_, hidden = stateFields(at.Type)
-	}
-	hides := func(v reflect.Value) bool {
-		return slices.ContainsFunc(hidden, func(f reflect.StructField) bool {
-			return !f.IsExported() && !v.FieldByIndex(f.Index).IsZero()
-		})
-	}
-	times := newZones()
-	return func(v reflect.Value) {
-		if v.IsZero() {
-			c.doubts = true // Its struct may omit it.
-			return
-		}
-		back := c.restored(at, v)
-		if hides(v) && !hides(back) && !callsEqual(v, back) {
-			c.fail(at, comesBackEmpty, exportOrEncode)
-		}
-		for _, f := range beside {
-			switch i := f.Index[0]; {
-			case v.Field(i).IsZero(), !back.Field(i).IsZero(), callsEqual(v.Field(i), back.Field(i)):
-			case f.IsExported():
-				c.fail(at, "the methods of its embedded type omit "+f.Name, "give the embedded field a name")
-			case holdsState(f.Type):
-				c.fail(siteOf(at.Type, f), "the methods of the embedded type omit it",
-					"export it, and give the embedded field a name")
-			}
-		}
-		times.seen = nil
-		times.copyZones(v, back)
-		v.Set(back)
-	}
-}
-
-func (c *copier) ofInterface(at site) detach {
-	tried := map[reflect.Type]bool{} // All values of these types come back alike, apart from their elements.
-	return func(v reflect.Value) {
-		if v.IsNil() {
-			return
-		}
-		t, isError := v.Elem().Type(), at.Type == reflect.TypeFor[error]()
-		if isError {
-			v.Set(c.restored(at, v)) // The library writes only its text.
-		} else if d := c.plan(site{t, at.name}); d != nil {
-			v.Set(c.copied(d, v.Elem()))
-		}
-		if c.err != nil || c.paused && !isError || tried[t] {
-			return
-		}
-		tried[t] = t.Kind() <= reflect.Float64 || t.Kind() == reflect.String ||
-			t == reflect.TypeFor[[]any]() || t == reflect.TypeFor[map[string]any]()
-		integer := v.Elem().CanInt() || v.Elem().CanUint() // Its size follows its value.
-		isPointer := t.Kind() == reflect.Pointer && !v.Elem().IsNil()
-		switch back := c.restored(at, v); {
-		case c.err != nil, !back.IsNil() && back.Elem().Type() == t && !integer:
-		case at.Type.NumMethod() == 0 && !back.IsNil() && hasStruct(t):
-			c.fail(site{t, at.name}, "an interface forgets the type of a struct", "use a concrete type")
-		case isPointer && back.IsNil() && (at.Type.NumMethod() > 0 || hasStruct(t)):
-			c.fail(site{t, at.name}, "an interface forgets the type of a pointer", "use a concrete type")
-		default:
-			c.warn(at.name, "is an interface, whose value may have another type after a restart, "+
-				"such as int8 for int: use a concrete type")
-		}
-	}
-}
-
-// hasStruct reports whether a type is a struct with state other than a time, or a collection of such.
-func hasStruct(t reflect.Type) bool {
-	collections := []reflect.Kind{reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map}
-	for depth := 0; depth < cycleDepth && slices.Contains(collections, t.Kind()); depth++ {
-		t = t.Elem()
-	}
-	return t.Kind() == reflect.Struct && t.Size() > 0 && t != reflect.TypeFor[time.Time]()
 }

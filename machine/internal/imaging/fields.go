@@ -71,7 +71,7 @@ func mayFlatten(f reflect.StructField) bool {
 	if !f.Anonymous || base.Kind() != reflect.Struct || tag.Name == "-" || tag.HasOption("noinline") {
 		return false
 	}
-	return tag.HasOption("inline") || !encodesItself(base) && !decodesItself(base)
+	return tag.HasOption("inline") || !hasEncoder(base) && !decodesItself(base)
 }
 
 // flattensForEver reports whether a struct embeds a cycle of structs. The library would overflow the stack.
@@ -89,9 +89,16 @@ func flattensForEver(t reflect.Type, path ...reflect.Type) bool {
 
 // slot is a field of a struct, or of a struct that is flattened into it.
 type slot struct {
-	field reflect.StructField // Its Index begins at the outer struct.
-	owner reflect.Type        // The struct that declares the field.
-	name  string              // In an image.
+	field    reflect.StructField // Its Index begins at the outer struct.
+	owner    reflect.Type        // The struct that declares the field.
+	name     string              // In an image.
+	optional bool                // It has the option omitempty.
+}
+
+// in returns the field of a value of the outer struct. That is invalid behind a nil pointer.
+func (s *slot) in(outer reflect.Value) reflect.Value {
+	field, _ := outer.FieldByIndexErr(s.field.Index)
+	return field
 }
 
 // layout is the form of a struct in an image.
@@ -103,6 +110,8 @@ type layout struct {
 	visible      map[string][]int // The index of the first field with a name that Go shows.
 	holdsMap     bool             // A value can hold a map.
 	holdsPointer bool             // A value can hold a pointer whose methods may write nil.
+	holdsOneWay  bool             // A value can hold a type whose method for encoding is of no use.
+	hasOptional  bool             // Some written field has the option omitempty.
 	isArray      bool             // The image has no names.
 }
 
@@ -110,20 +119,24 @@ type layout struct {
 func layoutOf(t reflect.Type) *layout {
 	l := &layout{read: map[string]slot{}, visible: map[string][]int{}}
 	l.holdsMap, l.holdsPointer = holds(t, isMap), holds(t, isCodedPointer)
+	l.holdsOneWay = reaches(t, isOneWay)
 	for _, f := range slices.Backward(reflect.VisibleFields(t)) {
 		if f.IsExported() || f.Anonymous {
 			l.visible[cmp.Or(tagOf(f).Name, f.Name)] = f.Index
 		}
 	}
+	omitsAll := false
 	for f := range t.Fields() {
 		tag := tagOf(f)
 		if f.Name == "_msgpack" {
+			omitsAll = tag.HasOption("omitempty")
 			l.isArray = tag.HasOption("as_array") || tag.HasOption("asArray")
 		}
 		if tag.Name == "-" || !f.IsExported() && !f.Anonymous {
 			continue
 		}
 		own := slot{field: f, owner: t, name: cmp.Or(tag.Name, f.Name)}
+		own.optional = omitsAll || tag.HasOption("omitempty")
 		if mayFlatten(f) && l.flatten(f) {
 			l.read[own.name] = own // An image may also have the embedded struct as one value.
 			continue
@@ -142,6 +155,7 @@ func layoutOf(t reflect.Type) *layout {
 func (l *layout) add(s slot) {
 	l.written = append(l.written, s)
 	l.read[s.name] = s
+	l.hasOptional = l.hasOptional || s.optional
 }
 
 func (l *layout) isTaken(s slot) bool {

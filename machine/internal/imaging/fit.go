@@ -1,7 +1,6 @@
 package imaging
 
 import (
-	"bufio"
 	"bytes"
 	"fmt"
 	"math/big"
@@ -12,12 +11,12 @@ import (
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
 )
 
-// The library skips a field that it does not know, and cuts a number that is too large. So RestoreMap reads
+// The library skips a field that it does not know, and cuts a number that is too large. So a restore reads
 // each entry a second time, and compares it with the present types. The library still does all decoding.
 
 // recorder keeps the bytes that a decoder takes, while it is on.
 type recorder struct {
-	*bufio.Reader
+	source
 	on    bool
 	taken []byte
 }
@@ -29,7 +28,7 @@ func (r *recorder) begin(on bool) {
 }
 
 func (r *recorder) Read(p []byte) (int, error) {
-	n, err := r.Reader.Read(p)
+	n, err := r.source.Read(p)
 	if r.on {
 		r.taken = append(r.taken, p[:n]...)
 	}
@@ -37,7 +36,7 @@ func (r *recorder) Read(p []byte) (int, error) {
 }
 
 func (r *recorder) ReadByte() (byte, error) {
-	b, err := r.Reader.ReadByte()
+	b, err := r.source.ReadByte()
 	if r.on && err == nil {
 		r.taken = append(r.taken, b)
 	}
@@ -46,7 +45,7 @@ func (r *recorder) ReadByte() (byte, error) {
 
 func (r *recorder) UnreadByte() error {
 	r.taken = r.taken[:max(0, len(r.taken)-1)]
-	return r.Reader.UnreadByte()
+	return r.source.UnreadByte()
 }
 
 // fit decodes the keys and values of an image, and collects how they differ from their types.
@@ -56,23 +55,30 @@ type fit struct {
 	unread  bytes.Reader
 	second  *msgpack.Decoder // It reads unread, which has what first has taken.
 	types   map[reflect.Type]*storedType
-	within  string // The field that second reads.
-	last    string // The last field that second has begun.
-	name    []byte // The last name of a field.
-	cut     error  // The first number that does not fit.
-	unknown bool   // The second look at some entry has failed, so a field may only seem to be absent.
+	within  string   // The field that second reads.
+	last    string   // The last field that second has begun.
+	name    []byte   // The last name of a field.
+	unused  []string // The optional fields that the writer had, and that were empty everywhere.
+	cut     error    // The first number that does not fit.
+	trusted bool     // The writer had the present types, so no entry needs a second look.
+	unknown bool     // The second look at some entry has failed, so a field may only seem to be absent.
 }
 
-func newFit(r *bufio.Reader) *fit {
-	f := &fit{in: recorder{Reader: r}, types: map[reflect.Type]*storedType{}}
+func newFit(r source) *fit {
+	f := &fit{in: recorder{source: r}, types: map[reflect.Type]*storedType{}}
 	f.first = msgpack.NewDecoder(&f.in)
 	f.second = msgpack.NewDecoder(&f.unread)
 	return f
 }
 
+func (f *fit) trust() {
+	f.trusted = true
+	f.first.Reset(f.in.source)
+}
+
 // decode reads a key or a value into a pointer.
 func (f *fit) decode(into any, at site) error {
-	f.in.begin(!isText(at.Type))
+	f.in.begin(!f.trusted && !isText(at.Type))
 	err := decodeInto(f.first, into)
 	if !f.in.on {
 		return err
@@ -80,7 +86,7 @@ func (f *fit) decode(into any, at site) error {
 	f.unread.Reset(f.in.taken)
 	f.within = at.name
 	f.last = at.name
-	if !succeeds(func() bool { return f.value(at.Type) == nil }) {
+	if !succeeds(func() bool { return f.value(f.typeOf(at.Type)) == nil }) {
 		f.unknown = true
 	}
 	if err != nil {
@@ -101,11 +107,11 @@ func decodeInto(d *msgpack.Decoder, into any) (err error) {
 }
 
 // checkNames refuses a renamed field, once all entries are decoded.
-func (f *fit) checkNames() error {
-	if f.unknown {
-		return nil
+func (f *fit) checkNames(of reflect.Type) error {
+	if err := checkRenamed(f.types, f.unused); err != nil && !f.unknown {
+		return fmt.Errorf("machine: the snapshot of a %v: %w", of, err)
 	}
-	return checkRenamed(f.types)
+	return nil
 }
 
 func (f *fit) typeOf(t reflect.Type) *storedType {
@@ -113,6 +119,12 @@ func (f *fit) typeOf(t reflect.Type) *storedType {
 	if s == nil {
 		s = newStoredType(t)
 		f.types[t] = s
+		if isMap(t) {
+			s.key = f.typeOf(t.Key())
+		}
+		if hasElem(t) {
+			s.elem = f.typeOf(t.Elem())
+		}
 	}
 	return s
 }
@@ -122,12 +134,12 @@ func isText(t reflect.Type) bool {
 	return t.Kind() == reflect.String || t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8
 }
 
-func (f *fit) value(t reflect.Type) error {
+func (f *fit) value(s *storedType) error {
 	code, err := f.second.PeekCode()
 	if err != nil {
 		return err
 	}
-	s := f.typeOf(t)
+	t := s.t
 	isMap := msgpcode.IsFixedMap(code) || code == msgpcode.Map16 || code == msgpcode.Map32
 	isList := msgpcode.IsFixedArray(code) || code == msgpcode.Array16 || code == msgpcode.Array32
 	isInteger := msgpcode.IsFixedNum(code) || code >= msgpcode.Uint8 && code <= msgpcode.Int64
@@ -137,36 +149,36 @@ func (f *fit) value(t reflect.Type) error {
 	case s.coded:
 		return f.second.Skip()
 	case kind == reflect.Pointer && code != msgpcode.Nil:
-		return f.value(t.Elem())
+		return f.value(s.elem)
 	case isInteger && kind >= reflect.Int && kind <= reflect.Float64:
 		return f.number(t, code)
 	case isMap && kind == reflect.Struct:
 		return f.namedFields(s)
 	case isMap && kind == reflect.Map:
-		return f.entries(t)
+		return f.entries(s)
 	case isList && kind == reflect.Struct:
 		return f.unnamedFields(s)
 	case isList && (kind == reflect.Slice || kind == reflect.Array):
-		return f.elements(t)
+		return f.elements(s)
 	default:
 		return f.second.Skip()
 	}
 }
 
-func (f *fit) entries(t reflect.Type) error {
+func (f *fit) entries(s *storedType) error {
 	n, err := f.second.DecodeMapLen()
 	for ; n > 0 && err == nil; n-- {
-		if err = f.value(t.Key()); err == nil {
-			err = f.value(t.Elem())
+		if err = f.value(s.key); err == nil {
+			err = f.value(s.elem)
 		}
 	}
 	return err
 }
 
-func (f *fit) elements(t reflect.Type) error {
+func (f *fit) elements(s *storedType) error {
 	n, err := f.second.DecodeArrayLen()
 	for ; n > 0 && err == nil; n-- {
-		err = f.value(t.Elem())
+		err = f.value(s.elem)
 	}
 	return err
 }
@@ -222,9 +234,7 @@ func (f *fit) unnamedFields(s *storedType) error {
 func (f *fit) namedFields(s *storedType) error {
 	if s.lost == nil {
 		s.lost = map[string][]byte{}
-		s.having = map[string]int{}
 	}
-	s.values++
 	n, err := f.second.DecodeMapLen()
 	for ; n > 0 && err == nil; n-- {
 		if err = f.readName(); err != nil {
@@ -255,20 +265,22 @@ func (f *fit) field(m *member) error {
 	f.within = m.at.name
 	f.last = m.at.name
 	m.found = true
-	err := f.value(m.at.Type)
+	if m.stored == nil {
+		m.stored = f.typeOf(m.at.Type)
+	}
+	err := f.value(m.stored)
 	f.within = outer
 	return err
 }
 
 // fieldless reads a stored value that no field takes.
 func (f *fit) fieldless(s *storedType, name string) error {
-	s.having[name]++
-	if s.lost[name] != nil || slices.Contains(s.dropped, name) {
+	if s.lost[name] != nil {
 		return f.second.Skip()
 	}
 	raw, err := f.second.DecodeRaw()
 	if err == nil && !isEncodedZero(raw) {
-		s.lost[name] = raw
+		s.lose(name, raw)
 	}
 	return err
 }
@@ -276,7 +288,7 @@ func (f *fit) fieldless(s *storedType, name string) error {
 // isEncodedZero reports whether a value is nil, 0, false, or an empty string, map or list.
 func isEncodedZero(raw []byte) bool {
 	zeros := []string{
-		encodedNil, emptyBytes, "\x00", "\xc2", "\xa0", "\x80", "\x90",
+		encodedNil, emptyBytes, "\x00", "\xc2", "\xa0", emptyMap, "\x90",
 		"\xca\x00\x00\x00\x00", "\xcb\x00\x00\x00\x00\x00\x00\x00\x00",
 	}
 	return slices.Contains(zeros, string(raw))

@@ -16,6 +16,7 @@ import (
 // These are values in MessagePack.
 const (
 	encodedNil = "\xc0"
+	emptyMap   = "\x80"
 	emptyBytes = "\xc4\x00"
 )
 
@@ -56,9 +57,14 @@ func (o *orderly) pointer(p reflect.Value) (emptied bool, err error) {
 
 // plainPointer writes a pointer without methods for encoding. The copier has refused most that would be nil,
 // but it cannot see a function that is registered with the library.
-func (o *orderly) plainPointer(p reflect.Value) error {
+func (o *orderly) plainPointer(p reflect.Value, element *writer) error {
 	from := o.Len()
-	if err := o.value(p.Elem()); err != nil || !o.wroteNil(from) {
+	if err := element.run(p.Elem()); err != nil || !o.wroteNil(from) {
+		return err
+	}
+	if p.Elem().Kind() == reflect.String { // It is empty, and its one-way method has returned nil.
+		o.Truncate(from)
+		_, err := o.WriteString(emptyBytes)
 		return err
 	}
 	return fmt.Errorf("a %v is written as nil", p.Type())
@@ -89,6 +95,7 @@ func isWrittenAsNil(p reflect.Value) bool {
 // ofFragilePointer copies a pointer for which mayWriteNil holds. A value that is written as nil is zero once
 // element has copied it, unless it is an interface.
 func (c *copier) ofFragilePointer(at site, element detach) detach {
+	c.replaces = true
 	return func(p reflect.Value) {
 		was, copied := p.Elem(), p.Elem()
 		if c.paused || element != nil {

@@ -15,9 +15,10 @@ import (
 
 // storedType is a type, with what an image has shown of it.
 type storedType struct {
-	t       reflect.Type
-	coded   bool // It has its own encoding.
-	several bool // That encoding may have several values.
+	t         reflect.Type
+	coded     bool        // It has its own encoding.
+	several   bool        // That encoding may have several values.
+	key, elem *storedType // Those of its Key and Elem, if it has such.
 	// The rest is only for a struct.
 	read    map[string]*member
 	written []*member
@@ -25,16 +26,14 @@ type storedType struct {
 	// lost has a stored value that is not zero, for each name without a field. It is nil unless the image
 	// has the struct with names.
 	lost map[string][]byte
-	// Of the values of the struct in the image, how many there are, and how many have each unknown name.
-	values int
-	having map[string]int
 }
 
 // member is a field of a struct.
 type member struct {
 	at       site
-	optional bool // The option omitempty may keep it out of an image.
-	found    bool // The image has it at least once.
+	stored   *storedType // That of its type, once the image has had the field.
+	optional bool        // The option omitempty may keep it out of an image.
+	found    bool        // The image has it at least once.
 }
 
 func newStoredType(t reflect.Type) *storedType {
@@ -88,11 +87,24 @@ func droppedIn(t reflect.Type) (names []string) {
 	return names
 }
 
+// lose notes a stored value that no field takes.
+func (s *storedType) lose(name string, raw []byte) {
+	if s.lost != nil && !slices.Contains(s.dropped, name) {
+		s.lost[name] = raw
+	}
+}
+
 // absent returns the fields that the image lacks, although it has their struct. A field with omitempty may
-// just be empty everywhere. So it counts only if its struct has lost a field that looks like it.
-func (s *storedType) absent() (names []string) {
+// just be empty everywhere. So it counts only if the image does not list it as unused, and if its struct has
+// lost a field that looks like it.
+func (s *storedType) absent(unused []string) (names []string) {
 	if s.lost == nil {
 		return nil
+	}
+	for _, name := range unused {
+		if m := s.read[name]; m != nil && m.optional {
+			m.found = true
+		}
 	}
 	for _, m := range s.written {
 		if !m.found && (!m.optional || s.hasLostA(m.at.Type)) {
@@ -105,12 +117,11 @@ func (s *storedType) absent() (names []string) {
 	return names
 }
 
-// hasLostA reports whether a lost field fits a type, and has had the option omitempty. The image shows that
-// option if some values of the struct lack the field.
+// hasLostA reports whether a lost field fits a type.
 func (s *storedType) hasLostA(t reflect.Type) bool {
-	for name, raw := range s.lost {
+	for _, raw := range s.lost {
 		decodes := func() bool { return msgpack.Unmarshal(raw, reflect.New(t).Interface()) == nil }
-		if s.having[name] < s.values && succeeds(decodes) {
+		if succeeds(decodes) {
 			return true
 		}
 	}
@@ -118,14 +129,14 @@ func (s *storedType) hasLostA(t reflect.Type) bool {
 }
 
 // checkRenamed refuses an image with both signs. They may be in two structs, as when a field has moved.
-func checkRenamed(types map[reflect.Type]*storedType) error {
+func checkRenamed(types map[reflect.Type]*storedType, unused []string) error {
 	var lost, absent, names []string
 	for _, s := range types {
 		for name := range maps.Keys(s.lost) {
 			lost = append(lost, s.t.String()+"."+name)
 			names = append(names, name)
 		}
-		absent = append(absent, s.absent()...)
+		absent = append(absent, s.absent(unused)...)
 	}
 	if lost == nil || absent == nil {
 		return nil

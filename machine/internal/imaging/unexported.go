@@ -10,7 +10,7 @@ import (
 )
 
 // The library leaves out each unexported field. The type alone shows that, so the refusal needs no value: it
-// comes from the first Open of an empty machine, from MapImage and from RestoreMap.
+// comes from the first Open of an empty machine, and from each image and restore.
 
 // UnexportedError refuses a type with state in an unexported field.
 type UnexportedError struct{ error }
@@ -73,7 +73,7 @@ func checkFields(t reflect.Type, seen map[reflect.Type]error) error {
 }
 
 func refuseUnexported(owner reflect.Type, f reflect.StructField) error {
-	return UnexportedError{fmt.Errorf("machine: MapImage cannot store %s, which is unexported: export it, "+
+	return UnexportedError{fmt.Errorf("machine: a snapshot cannot store %s, which is unexported: export it, "+
 		"or tag it `msgpack:\"-\"` if it may be zero after a restart; if you cannot change %v, put it into "+
 		"a field with the tag `msgpack:\",exported\"`: see \"Unexported fields\" in docs/machines.md",
 		siteOf(owner, f).name, owner)}
@@ -113,7 +113,7 @@ func hasOwnEncoding(t reflect.Type) bool {
 // isRegistered reports whether the zero value of a struct is written in another form than its fields give.
 // The library does not tell which functions are registered with it.
 func isRegistered(t reflect.Type) bool {
-	if t.Kind() != reflect.Struct || flattensForEver(t) {
+	if t.Kind() != reflect.Struct || flattensForEver(t) || isOneWay(t) {
 		return false
 	}
 	var zero bytes.Buffer

@@ -49,7 +49,9 @@ type zones struct {
 	structs map[reflect.Type]*timedStruct
 	made    map[zone]*time.Location
 	keys    *orderly
+	inKey   bool // The present value is a part of the key of a map.
 	err     error
+	failed  string // The innermost field that has caused err, if any.
 }
 
 // timedStruct has the fields of a struct that may hold a time. The name of a slot is its step.
@@ -131,7 +133,7 @@ func (z *zones) find(v reflect.Value) (found zoned, has bool) {
 	}
 	switch kind := v.Kind(); {
 	case kind == reflect.Pointer:
-		return z.find(z.seen.follow(v))
+		return z.findIn(z.seen.follow(v), false)
 	case kind == reflect.Interface:
 		return z.find(v.Elem())
 	case v.Type() == reflect.TypeFor[time.Time]():
@@ -146,16 +148,45 @@ func (z *zones) find(v reflect.Value) (found zoned, has bool) {
 	return found, found.Within != nil
 }
 
+// findIn is find for a key of a map, or for a value that a key only points to.
+func (z *zones) findIn(v reflect.Value, key bool) (found zoned, has bool) {
+	outer := z.inKey
+	z.inKey = key
+	found, has = z.find(v)
+	z.inKey = outer
+	return found, has
+}
+
 func (z *zones) ofTime(v reflect.Value) (found zoned, has bool) {
 	if !v.CanInterface() {
 		return found, false
 	}
 	t, _ := reflect.TypeAssert[time.Time](v)
+	if z.inKey {
+		return z.ofKey(t)
+	}
 	of := zoneOf(t)
 	if of.Fixed && of.Offset == 0 && (of.Name == "" || of.Name == "UTC") {
 		return found, false
 	}
 	z.locate(of) // No process could restore a zone that this one cannot.
+	return zoned{Zone: new(of)}, true
+}
+
+// ofKey refuses a key that a lookup would miss after a restore. A map compares the pointers to the locations,
+// so a local key must stay local. Go also has one location for UTC, and one for each unnamed whole hour.
+func (z *zones) ofKey(t time.Time) (found zoned, has bool) {
+	if t.Location() == time.UTC {
+		return found, false
+	}
+	of := zoneOf(t)
+	if t.Location() == time.Local {
+		of = zone{Name: "Local"} // LoadLocation knows this name.
+	}
+	if finds := (map[time.Time]bool{t: true}); !finds[t.In(z.locate(of))] {
+		z.err = cmp.Or(z.err, fmt.Errorf("the time %v is the key of a map, where no lookup would find it "+
+			"after a restore: call UTC on such keys", t))
+	}
 	return zoned{Zone: new(of)}, true
 }
 
@@ -194,10 +225,15 @@ func (z *zones) locate(of zone) *time.Location {
 
 func (z *zones) inFields(s reflect.Value) (all []zoned) {
 	for _, at := range z.structOf(s.Type()).written {
-		field, _ := s.FieldByIndexErr(at.field.Index) // It is invalid behind a nil pointer.
-		if part, has := z.find(field); has {
+		if z.err != nil {
+			break
+		}
+		if part, has := z.find(at.in(s)); has {
 			part.Step = at.name
 			all = append(all, part)
+		}
+		if z.err != nil {
+			z.failed = cmp.Or(z.failed, siteOf(at.owner, at.field).name)
 		}
 	}
 	return all
@@ -219,7 +255,7 @@ func (z *zones) inEntries(m reflect.Value) (all []zoned) {
 	}
 	zonedKey := false
 	for _, e := range z.sorted(m) { // Only the first way to a shared pointer leads to its zones.
-		if part, has := z.find(e.key); has {
+		if part, has := z.findIn(e.key, true); has {
 			part.Step = toKey + e.encoded
 			all = append(all, part)
 			zonedKey = true
@@ -295,8 +331,7 @@ func (z *zones) putFields(s reflect.Value, parts []zoned) {
 	fields := z.structOf(s.Type()).read
 	for _, part := range parts {
 		if at, known := fields[part.Step]; known {
-			field, _ := s.FieldByIndexErr(at.field.Index) // It is invalid behind a nil pointer.
-			z.put(field, part)
+			z.put(at.in(s), part)
 		}
 	}
 }

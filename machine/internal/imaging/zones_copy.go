@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// MapImage copies a type with its own encoding by encoding and decoding it. That may lose zones, which the
+// An image copies a type with its own encoding by encoding and decoding it. That may lose zones, which the
 // image must still find. The original may refer to much that its encoding leaves out, such as its parent. So
 // the walk in this file only goes where the copy has something too.
 
@@ -53,9 +53,7 @@ func (z *zones) withZonesOf(from, to reflect.Value) reflect.Value {
 
 func (z *zones) copyInFields(from, to reflect.Value) {
 	for _, at := range z.structOf(to.Type()).written {
-		original, _ := from.FieldByIndexErr(at.field.Index) // It is invalid behind a nil pointer.
-		field, _ := to.FieldByIndexErr(at.field.Index)
-		z.copyZones(original, field)
+		z.copyZones(at.in(from), at.in(to))
 	}
 }
 

@@ -1,0 +1,76 @@
+package imaging
+
+import (
+	"io"
+	"reflect"
+
+	"github.com/vmihailenco/msgpack/v5"
+)
+
+// The image of a struct is MessagePack:
+//
+//	0, "struct", structFormat, a fingerprint, the frame, the number of tables, then each path and its table
+//
+// A table is the image of a map that has entries and ordered keys, and is a field of the struct or of a
+// struct within it. Its path is the list of the fields' names. The frame is all the rest: the struct with
+// empty maps in place of the tables, as the only value in the image of a map. So the entries of a large state
+// are written and read one by one, and all checks of a map's values hold for the struct too.
+//
+// No image within that of a struct has carriers. A digest has 0 as its fingerprint.
+const (
+	structMark   = "\x00\xa6struct"
+	structFormat = 1
+)
+
+// OfStruct is machine.StructImage. The state is a pointer.
+func OfStruct(state any) func(io.Writer) error {
+	if err := checkStruct(state); err != nil {
+		return func(io.Writer) error { return err }
+	}
+	of, shared := reflect.TypeOf(state).Elem(), &sharing{}
+	shared.note(reflect.ValueOf(state), "the struct "+of.String())
+	rest := reflect.New(of).Elem()
+	assign(rest, reflect.ValueOf(state).Elem())
+	var tables []*table
+	var paths [][]string
+	for _, own := range mapsOf(of) {
+		if t := own.takeFrom(rest, shared); t != nil {
+			tables, paths = append(tables, t), append(paths, own.path)
+		}
+	}
+	frame := newTable(frameOf(of), "the state", shared)
+	frame.digested = makeMaps // A map that a build has added is nil at some replicas, and empty at others.
+	single := reflect.MakeMap(frame.of)
+	single.SetMapIndex(reflect.ValueOf(0), rest)
+	frame.capture(single)
+	all := append([]*table{frame}, tables...)
+	return func(w io.Writer) error {
+		defer repay(all)
+		if err := check(all, shared); err != nil {
+			return err
+		}
+		return writeStruct(newSink(w), frame, tables, paths)
+	}
+}
+
+func frameOf(s reflect.Type) reflect.Type { return reflect.MapOf(reflect.TypeFor[int](), s) }
+
+func writeStruct(w sink, frame *table, tables []*table, paths [][]string) error {
+	e := newEncoder(w.Writer)
+	var types uint64
+	if !w.digest {
+		types = fingerprint(frame.at.Type)
+	}
+	_ = e.EncodeMulti(msgpack.RawMessage(structMark), structFormat, types) // Flush repeats an error.
+	if err := frame.write(w); err != nil {
+		return err
+	}
+	_ = e.Encode(len(tables))
+	for i, t := range tables {
+		_ = e.Encode(paths[i])
+		if err := t.write(w); err != nil {
+			return err
+		}
+	}
+	return w.Flush()
+}

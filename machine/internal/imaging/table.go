@@ -1,0 +1,123 @@
+package imaging
+
+import (
+	"cmp"
+	"reflect"
+	"runtime"
+	"slices"
+	"sync"
+)
+
+// table is the copy of a map whose keys have an order.
+type table struct {
+	of           reflect.Type  // The type of the machine's map.
+	at           site          // Of its values.
+	keys, values reflect.Value // Two slices, with the entries in any order.
+	order        []int         // Their indexes, by the keys.
+	unlisted     reflect.Value // A clone of the map, which stands in for the slices until the check.
+	copier       *copier
+	bytes        *noter
+	repay        func()
+	checked      sync.Once
+	carries      bool                // Zones travel in carriers, if the values have a place for them.
+	digested     func(reflect.Value) // It changes the shallow copy of a value for a digest, unless it is nil.
+}
+
+// newTable returns an empty table. Errors call its values by the name.
+func newTable(of reflect.Type, name string, shared *sharing) *table {
+	t := &table{of: of, at: site{of.Elem(), name}, bytes: newNoter(of)}
+	t.copier = newCopier(refers(of.Elem()) || t.bytes.use.changed.Load(), t.bytes.note)
+	t.copier.shared = shared
+	t.repay = t.bytes.loan()
+	runtime.AddCleanup(t, func(repay func()) { repay() }, t.repay) // An image may never be written.
+	return t
+}
+
+// hasOrder reports whether a type fits cmp.Ordered.
+func hasOrder(t reflect.Type) bool {
+	return t.Kind() >= reflect.Int && t.Kind() <= reflect.Float64 || t.Kind() == reflect.String
+}
+
+// capture runs while commands wait.
+func (t *table) capture(m reflect.Value) {
+	t.list(m)
+	t.visit()
+}
+
+func (t *table) list(m reflect.Value) {
+	t.keys = reflect.MakeSlice(reflect.SliceOf(t.of.Key()), m.Len(), m.Len())
+	t.values = reflect.MakeSlice(reflect.SliceOf(t.of.Elem()), m.Len(), m.Len())
+	entry := m.MapRange()
+	for i := 0; entry.Next(); i++ {
+		t.keys.Index(i).SetIterKey(entry)
+		t.values.Index(i).SetIterValue(entry)
+	}
+}
+
+// visit gives each value to the copier.
+func (t *table) visit() {
+	plan := t.copier.plan(t.at)
+	for i := 0; plan != nil && i < t.values.Len(); i++ {
+		t.copier.run(plan, t.values.Index(i))
+	}
+}
+
+// check inspects and sorts the copy, while commands go on.
+func (t *table) check() error {
+	t.checked.Do(func() {
+		if t.unlisted.IsValid() {
+			t.list(t.unlisted)
+			t.unlisted = reflect.Value{}
+		}
+		t.copier.endPause()
+		t.visit()
+		t.order = orderOf(t.keys)
+	})
+	return t.copier.err
+}
+
+// check refuses a state that would not come back from its tables.
+func check(tables []*table, shared *sharing) error {
+	for _, t := range tables {
+		if err := t.check(); err != nil {
+			return err
+		}
+	}
+	return shared.check()
+}
+
+func repay(tables []*table) {
+	for _, t := range tables {
+		t.repay()
+	}
+}
+
+func orderOf(keys reflect.Value) []int {
+	switch key := reflect.Zero(keys.Type().Elem()); {
+	case key.CanInt():
+		return orderBy(keys, reflect.Value.Int)
+	case key.CanUint():
+		return orderBy(keys, reflect.Value.Uint)
+	case key.CanFloat():
+		return orderBy(keys, reflect.Value.Float)
+	default:
+		return orderBy(keys, reflect.Value.String)
+	}
+}
+
+func orderBy[K cmp.Ordered](keys reflect.Value, get func(reflect.Value) K) []int {
+	type row struct {
+		key   K
+		index int
+	}
+	rows := make([]row, keys.Len())
+	for i := range rows {
+		rows[i] = row{get(keys.Index(i)), i}
+	}
+	slices.SortFunc(rows, func(a, b row) int { return cmp.Compare(a.key, b.key) })
+	order := make([]int, len(rows))
+	for i, r := range rows {
+		order[i] = r.index
+	}
+	return order
+}
