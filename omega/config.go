@@ -30,6 +30,7 @@ type Config struct {
 
 	// Alone lets a process lead that no other process hears. It is for registers that need no majority
 	// of the processes (§6.3: Summer). Elsewhere a process that is cut off would lead for nothing.
+	// A process still passes over a leader that has not heard it for a time-out.
 	// Default: false, and true with Summer.
 	Alone bool
 

@@ -28,9 +28,29 @@ func (d *Detector) Fit() bool {
 			}
 		}
 	}
-	alone := d.config.Alone && !d.hooks.Elected
 	return r.Leads && d.healthy &&
-		(alone || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
+		(d.leadsAlone() || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
+}
+
+// leadsAlone reports whether a process is fit although it is in touch with nobody.
+func (d *Detector) leadsAlone() bool { return d.config.Alone && !d.hooks.Elected }
+
+// deaf reports whether another process has not heard this one for its time-out. With Config.Alone it is fit
+// all the same, but it would get nothing that this process forwards. The time-out spares a process that has
+// just started or reconnected, because its first heartbeats list nobody.
+func (o *other) deaf() bool { return !o.hearsMe && o.unheard > o.timeout }
+
+// countUnheard counts an interval for each process that ought to hear this one, and does not.
+func (d *Detector) countUnheard() {
+	for _, o := range d.others {
+		switch {
+		case o == nil:
+		case !d.leadsAlone() || !d.healthy || !o.onList || o.hearsMe:
+			o.unheard = 0
+		case !o.deaf():
+			o.unheard += d.config.Interval
+		}
+	}
 }
 
 // lags reports whether this process is too far behind another one to lead. Each of three rules is enough.

@@ -71,3 +71,27 @@ func TestALeaderWhoseQuorumCatchesUpYieldsToAnotherQuorum(t *testing.T) {
 		require.Equal(t, c.fit, d.Fit(), name)
 	}
 }
+
+// With Config.Alone, p1 is fit although it hears nobody. It would never get what p2 forwards.
+func TestOM1AProcessThatDoesNotHearThisOneIsPassedOver(t *testing.T) {
+	c, healthy, clock := config(), true, &fake.Clock{}
+	c.Alone = true
+	d := omega.New(fake.NewNet[omega.Heartbeat](2, 3), clock, 1, c, omega.Hooks{
+		Healthy: func() bool { return healthy },
+	})
+	d.Start()
+	trustedAfter := func(intervals int, hears ...process.ID) process.ID {
+		for range intervals {
+			clock.Advance(c.Interval)
+			d.Receive(1, hearing(true, hears...))
+		}
+		p, _ := d.Trusted()
+		return p
+	}
+	require.Equal(t, process.ID(1), trustedAfter(4, 1), "the first heartbeats of p1 list nobody")
+	require.Equal(t, process.ID(2), trustedAfter(1, 1))
+	require.Equal(t, process.ID(1), trustedAfter(1, 1, 2))
+	require.Equal(t, process.ID(1), trustedAfter(3, 1), "each time has the whole time-out")
+	healthy = false
+	require.Equal(t, process.ID(1), trustedAfter(20, 1), "p2 sends nothing that p1 could hear")
+}

@@ -64,6 +64,9 @@ func Start(t *testing.T, name string, processes int, o seasons.Options) *Cluster
 	require.NoError(t, err)
 	c := &Cluster{t: t, codec: codec, Puts: map[process.ID]int{}}
 	c.World = sim.NewWorld(processes, driver{c})
+	if v.Disks {
+		c.Disks = sim.NewDisks(c.World, 3, func(int) time.Duration { return Step })
+	}
 	c.Trace = sim.TraceTo(func(e sim.TraceEvent) {
 		if e.Event == "put" {
 			c.Puts[e.Process]++
