@@ -212,6 +212,7 @@ func (p *CASPaxos) onAsk(from process.ID, m Ask) (accepted bool) {
 		p.table.drop(c)
 		return true
 	}
+	p.passOn(c.wake(), m)
 	p.hear(c.wake(), m)
 	return p.arrayOf(c).Receive(from, of)
 }

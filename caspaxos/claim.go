@@ -149,11 +149,38 @@ func (p *CASPaxos) hear(a *active, m Ask) {
 	}
 }
 
+// passOn tells the other proposers of the claim in a prepare, which this acceptor is about to hear. A rival
+// whose link to the claimant is cut would never yield otherwise. The two always share an acceptor, because
+// their quorums intersect.
+//
+// Most claimants get their turn quickly, and cost no such messages. The end of the claim is not passed on,
+// so the rival yields for all the time that it grants.
+func (p *CASPaxos) passOn(a *active, m Ask) {
+	claimant := m.Round.Process
+	isNew := a.claim == nil || a.claim.round.Less(m.Round)
+	if p.parts.Stopwatch == nil || m.Kind != Prepare || claimant == p.self || !isNew {
+		return
+	}
+	if waited, _ := decodeClaim(m.Value); waited < p.parts.Limits.MaxBackoff {
+		return
+	}
+	for _, q := range p.standing.Configuration.Proposers {
+		if q != p.self && q != claimant {
+			p.parts.Net.Send(q, Ask{Key: m.Key, Kind: notice, Round: m.Round, Value: m.Value})
+		}
+	}
+}
+
+// decodeClaim is the inverse of operation.claim. Both times are zero without a claim.
+func decodeClaim(v register.Value) (waited, need time.Duration) {
+	r := reader{rest: v}
+	waited = time.Duration(r.uint())
+	return waited, min(time.Duration(r.uint()), longestWait)
+}
+
 // grant decodes the claim in a request. This process's own operation on the key may be nil.
 func (p *CASPaxos) grant(m Ask, own *operation) *claim {
-	r := reader{rest: m.Value}
-	waited := time.Duration(r.uint())
-	need := min(time.Duration(r.uint()), longestWait)
+	waited, need := decodeClaim(m.Value)
 	// The claimant has also waited while its request was on the way, which takes less than its need. This
 	// errs in the claimant's favour. So two rivals never both believe that they were first.
 	since := p.now() - waited - need

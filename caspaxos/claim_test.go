@@ -58,6 +58,32 @@ func TestEachMemberGetsItsTurn(t *testing.T) {
 	}
 }
 
+// The last process reaches only the acceptors in the middle. Its rivals never get its prepares.
+func TestAWriterBesideACutLinkGetsItsTurn(t *testing.T) {
+	for name, scene := range map[string]struct {
+		places
+		rivals []process.ID
+	}{
+		"40 ms away":      {places{at: append(ring(2, 2), place{40, 0})}, []process.ID{1}},
+		"200 ms away":     {places{at: append(ring(2, 2), place{200, 0})}, []process.ID{1}},
+		"two rivals":      {places{at: append(ring(4, 2), place{40, 0})}, []process.ID{1, 2}},
+		"a mere proposer": {places{at: append(ring(3, 2), place{40, 0}), gateways: 1}, []process.ID{1}},
+	} {
+		c, far := scene.start(t), process.ID(len(scene.at))
+		users := []*user{c.repeat(far, "k", zeros(1), 100*ms)}
+		for _, p := range scene.rivals {
+			c.world.Cut(p, far, true)
+			c.world.Cut(far, p, true)
+			users = append(users, c.repeat(p, "k", zeros(1), 10*ms))
+		}
+		c.world.Until(10 * time.Second)
+		assert.Less(t, users[0].longest(), 2*time.Second, name)
+		for _, near := range users[1:] {
+			assert.Less(t, near.longest(), time.Second, name)
+		}
+	}
+}
+
 func TestEqualWritersGetEqualShares(t *testing.T) {
 	for _, trip := range []int{2, 20, 200} {
 		g := places{at: ring(3, float64(trip))}

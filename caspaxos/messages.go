@@ -21,7 +21,7 @@ const (
 	PromiseRefused             // nackREAD
 	Accepted                   // ackWRITE
 	AcceptRefused              // nackWRITE
-	notice                     // None: a claim for a mere proposer. Earlier builds ignore it.
+	notice                     // None: a claim for a proposer that may not get the prepare.
 )
 
 // Ask is a prepare or an accept: a READ or a WRITE of the register of Key, with the proposer's epoch and
