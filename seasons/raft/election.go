@@ -16,13 +16,19 @@ func (s *server) trust(trusted bool) {
 	s.trusted = trusted
 }
 
-// timeOut counts a tick without a leader's word (Fig. 2, followers and candidates). The time-out is two
-// ticks. It doubles with each election in vain, so that Ω's choice has the time to get a long log.
+// timeOut counts a tick without a leader's word (Fig. 2, followers and candidates).
+//
+// A process that has refused a worse candidate stands at its next tick. Ω's choice waits for three ticks,
+// which are longer than any one, so it does not depose that process. Its time-out grows with each election in
+// vain, so that it has the time to get a long log.
 func (s *server) timeOut() {
 	if !s.trusted && !s.refused {
 		return
 	}
-	if s.silence++; s.silence >= 2<<s.doublings {
+	switch s.silence++; {
+	case s.refused && s.silence > 0:
+		s.stand()
+	case s.silence > 2<<s.doublings:
 		s.doublings = min(s.doublings+1, mostDoublings)
 		s.stand()
 	}
@@ -51,26 +57,39 @@ func (s *server) stand() {
 		if p == s.self {
 			s.out.Send(p, Vote{s.Term, true})
 		} else {
-			s.out.Send(p, RequestVote{s.Term, s.last(), s.termAt(s.last())})
+			s.out.Send(p, s.request())
 		}
 	}
 }
 
 // onRequestVote grants one vote in a term, and none to a log that is behind (Fig. 2, RequestVote).
 func (s *server) onRequestVote(from process.ID, m RequestVote) {
-	switch {
-	case m.Term < s.Term || s.Voted != 0:
-	case s.rules.UpToDate(m, s.last(), s.termAt(s.last())):
+	upToDate := s.rules.UpToDate(m, s.last(), s.termAt(s.last()))
+	switch chosen := s.broadcast.Log().Leader(); {
+	case upToDate && m.Term == s.Term && s.Voted == 0:
 		s.Voted, s.silence, s.refused = from, 0, false
+		s.doublings = max(s.doublings, 1) // After a split vote, the candidate needs time for another term.
 		s.save()
-	default:
+	case s.leads() || s.leader != 0: // This term needs no other candidate.
+	case !upToDate && (chosen == from || chosen == 0):
+		// Ω's choice needs a leader that sends it the log. It may learn of the choice before this process.
 		s.refused = true
+	case s.votes != nil && m.Term == s.Term:
+		// The vote is split. Only the better of the two stands again, so each term has fewer candidates.
+		// It lets a tick pass, because the other may still win.
+		s.refused = !upToDate || m == s.request() && s.self < from
+		s.silence = -1
 	}
 	s.out.Send(from, Vote{s.Term, m.Term == s.Term && s.Voted == from})
 }
 
+func (s *server) request() RequestVote { return RequestVote{s.Term, s.last(), s.termAt(s.last())} }
+
 // onVote makes a candidate with a majority the leader (Fig. 2, candidates).
 func (s *server) onVote(from process.ID, m Vote) {
+	if !m.Granted { // The sender may have a better log, and then stands at its next tick.
+		s.silence = min(s.silence, 0)
+	}
 	if s.votes == nil || m.Term < s.Term || !m.Granted {
 		return
 	}
@@ -78,7 +97,7 @@ func (s *server) onVote(from process.ID, m Vote) {
 		return
 	}
 	s.witness.Note(elected{s.Term, place{s.last(), s.termAt(s.last())}})
-	s.votes, s.doublings, s.followers = nil, 0, map[process.ID]*follower{}
+	s.votes, s.doublings, s.refused, s.followers = nil, 0, false, map[process.ID]*follower{}
 	for _, p := range s.out.Net.All() {
 		s.followers[p] = &follower{next: s.last() + 1, flight: s.last() + 1}
 	}
