@@ -7,8 +7,8 @@ import (
 	"sync"
 )
 
-// ErrGivenUp says that a request was given up before its first byte.
-var ErrGivenUp = errors.New("its lookup, dial or handshake takes too long, and another process has answered")
+// ErrGivenUp says that a request was given up before its first byte, or that a Harmless one was.
+var ErrGivenUp = errors.New("it is slow to connect or to answer, and another process has answered")
 
 // attempt is one request of a Round or of Among. It either gets a connection or is given up, whichever comes
 // first.
@@ -18,9 +18,10 @@ type attempt struct {
 	connecting     context.Context // That of the probes. It ends once the attempt is decided.
 	stopConnecting context.CancelFunc
 
-	mu      sync.Mutex // It orders the decision.
-	givenUp bool
-	other   int // The process that has answered, if givenUp.
+	mu       sync.Mutex // It orders the decision.
+	givenUp  bool
+	harmless bool // A request of Harmless runs, so a connection decides nothing.
+	other    int  // The process that has answered, if givenUp.
 }
 
 type attemptKey struct{}
@@ -45,8 +46,16 @@ func (a *attempt) gotConn(got httptrace.GotConnInfo) {
 func (a *attempt) connect() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.stopConnecting()
+	if !a.harmless {
+		a.stopConnecting()
+	}
 	return !a.givenUp
+}
+
+func (a *attempt) setHarmless(harmless bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.harmless = harmless
 }
 
 // giveUp ends the request in favour of another process, unless the attempt is decided.
@@ -78,7 +87,24 @@ func Connected(ctx context.Context) error {
 	return nil
 }
 
-// GivenUp reports whether the request with this context was given up. No byte of it was sent then.
+// Harmless makes a first request that has no effect, and returns its error or ErrGivenUp. The process may be
+// given up until that request has ended, and not only until it has a connection. The kernel of a frozen
+// process still accepts connections, so only an answer shows that the process runs.
+func Harmless(ctx context.Context, request func() error) error {
+	a, found := ctx.Value(attemptKey{}).(*attempt)
+	if !found {
+		return request()
+	}
+	a.setHarmless(true)
+	err := request()
+	a.setHarmless(false)
+	if !a.connect() {
+		return ErrGivenUp
+	}
+	return err
+}
+
+// GivenUp reports whether the request with this context was given up. It has had no effect then.
 func GivenUp(ctx context.Context) bool {
 	a, found := ctx.Value(attemptKey{}).(*attempt)
 	if !found {

@@ -54,7 +54,8 @@ func (r *Round) Over() bool { return len(r.left) == 0 }
 // are left. If one of them answers before the connection is there, Ask gives up the call of ask, and calls
 // ask again for that one. The first process has got no byte of the request, and has its turn at the end.
 //
-// Package net/http reports its connections to Ask. Any other client must call Connected.
+// Package net/http reports its connections to Ask. Any other client must call Connected. To leave a frozen
+// process as well, begin with a request of Harmless.
 func (r *Round) Ask(ctx context.Context, ask Request) (at int, err error) {
 	at = r.left[0]
 	r.left = r.left[1:]

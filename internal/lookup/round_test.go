@@ -182,3 +182,34 @@ func TestAProcessThatIsNotReadyIsTheLastResort(t *testing.T) {
 		})
 	}
 }
+
+// The first process accepts the connection at once. Only a request without effect may be given up after that.
+func TestARoundLeavesAFrozenProcessOnlyDuringAHarmlessRequest(t *testing.T) {
+	for name, c := range map[string]struct {
+		harmless, effective time.Duration // How long the first process takes for each request.
+		want                int
+	}{
+		"frozen":                  {dead, quick, 1},
+		"frozen after its answer": {quick, slow, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			var sent []int
+			round := lookup.NewRound(2, 0, func(context.Context, int) error { return nil })
+			at, err := round.Ask(t.Context(), func(ctx context.Context, at int) error {
+				err := lookup.Harmless(ctx, func() error {
+					require.NoError(t, lookup.Connected(ctx))
+					return wait.For(ctx, []time.Duration{c.harmless, quick}[at])
+				})
+				if err != nil {
+					require.ErrorIs(t, err, lookup.ErrGivenUp)
+					return err
+				}
+				sent = append(sent, at)
+				return wait.For(ctx, c.effective)
+			})
+			require.NoError(t, err, name)
+			require.Equal(t, c.want, at, name)
+			require.Equal(t, []int{c.want}, sent, name)
+		})
+	}
+}

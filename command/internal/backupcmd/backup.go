@@ -88,7 +88,7 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 		return backup.Summary{}, err
 	}
 	var failures error
-	for round := b.round(sources); !round.Over(); {
+	for round := b.round(ctx, sources); !round.Over(); {
 		var summary backup.Summary
 		var begun bool
 		_, err := round.Ask(ctx, func(ctx context.Context, at int) (err error) {

@@ -48,7 +48,7 @@ func (c *history) complete(ctx context.Context, sources []source, first error) e
 
 // addFrom copies the next batches from a source, unless that may have another order.
 func (c *history) addFrom(ctx context.Context, s source) error {
-	status, err := s.status(ctx)
+	status, err := s.greet(ctx)
 	err = cmp.Or(c.unknown, err, c.origin.CheckOrder(status))
 	if err != nil {
 		return err

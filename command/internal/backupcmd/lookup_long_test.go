@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/tidwall/redcon"
 
@@ -22,9 +23,48 @@ func TestABackupLeavesADeadName(t *testing.T) {
 	require.NoError(t, err)
 }
 
-// The frozen process never answers AUTH. The test ends the command once the other one is asked.
+func TestAStaleBackupLeavesADeadName(t *testing.T) {
+	t.Parallel()
+	third := serve(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+		t.Error("the third process is asked")
+	}))
+	b := command(t, lookuptest.DeadURL, serve(t, broadcasting(t)), third)
+	b.Stale = true
+	ctx, _ := lookuptest.DeadNames(t)
+	_, err := b.fetch(ctx, io.Discard)
+	require.NoError(t, err)
+}
+
+func TestAProcessThatGivesNoStatusIsNotAskedForABackup(t *testing.T) {
+	t.Parallel()
+	for name, stale := range map[string]bool{"current": false, "stale": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			frozen := serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+				assert.Equal(t, "/v1/status", r.URL.Path)
+				<-r.Context().Done()
+			}))
+			b := command(t, frozen, serve(t, broadcasting(t)))
+			b.Stale = stale
+			_, err := b.fetch(t.Context(), io.Discard)
+			require.NoError(t, err)
+		})
+	}
+}
+
 func TestTheBackupOfAStoreLeavesAFrozenProcess(t *testing.T) {
 	t.Parallel()
+	for password, greeting := range map[string]string{"secret": "AUTH", "": "PING"} {
+		t.Run(greeting, func(t *testing.T) {
+			t.Parallel()
+			leavesAFrozenStore(t, password, greeting)
+		})
+	}
+}
+
+// The frozen process never answers the greeting. The test ends the command once the other one is asked.
+func leavesAFrozenStore(t *testing.T, password, greeting string) {
+	t.Helper()
 	frozen := lookuptest.Frozen(t)
 	live := lookuptest.Frozen(t) // The server below thaws it.
 	ctx, cancel := context.WithCancel(t.Context())
@@ -41,11 +81,11 @@ func TestTheBackupOfAStoreLeavesAFrozenProcess(t *testing.T) {
 		}, nil, nil)
 	}()
 	b := command(t, "redis://"+frozen.Addr().String(), "redis://"+live.Addr().String())
-	b.Password = "secret"
+	b.Password = password
 	_, err := b.fetch(ctx, io.Discard)
 	require.Error(t, err)
 	require.NotContains(t, err.Error(), frozen.Addr().String(), "it was awaited")
-	require.Equal(t, []string{"AUTH", "EXISTS", "AUTH", "PAXON.BACKUP"},
+	require.Equal(t, []string{greeting, "EXISTS", greeting, "PAXON.BACKUP"},
 		[]string{<-commands, <-commands, <-commands, <-commands})
 }
 

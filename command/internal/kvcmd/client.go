@@ -3,6 +3,7 @@ package kvcmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"net/url"
@@ -29,6 +30,7 @@ const handshakeTime = 5 * time.Second
 type client struct {
 	address string
 	options []redis.DialOption
+	bare    bool       // It has neither TLS nor a password, so it connects without a word from the process.
 	conn    redis.Conn // Nil before the first command.
 }
 
@@ -36,6 +38,9 @@ type client struct {
 func (c *client) do(ctx context.Context, command string, args ...any) (_ any, err error) {
 	if c.conn == nil || c.conn.Err() != nil {
 		if c.conn, err = c.connect(ctx); err != nil {
+			return nil, err
+		}
+		if err := c.greet(ctx); err != nil {
 			return nil, err
 		}
 	}
@@ -65,6 +70,20 @@ func (c *client) connect(ctx context.Context) (redis.Conn, error) {
 		return nil, context.Cause(ctx)
 	}
 	return conn, err
+}
+
+// greet waits for a first word of the process, so that a lookup.Round can leave one that is frozen.
+func (c *client) greet(ctx context.Context) error {
+	if !c.bare {
+		return nil
+	}
+	return lookup.Harmless(ctx, func() error {
+		_, err := redis.DoContext(c.conn, ctx, "PING")
+		if _, refused := errors.AsType[redis.Error](err); refused {
+			return nil // The command gets its own answer.
+		}
+		return err
+	})
 }
 
 // ready reads a key, and drops the answer.
@@ -126,7 +145,8 @@ func (a Access) client(address string) (*client, error) {
 		Cert: cmp.Or(a.Files.Cert, os.Getenv("PAXON_CERT")),
 		Key:  cmp.Or(a.Files.Key, os.Getenv("PAXON_KEY")),
 	}
-	if a.TLS || !files.IsZero() {
+	secured := a.TLS || !files.IsZero()
+	if secured {
 		host, _, _ := net.SplitHostPort(address) // The dialer reports a malformed address.
 		config, err := files.Client(cmp.Or(host, "localhost"), nil)
 		if err != nil {
@@ -134,7 +154,7 @@ func (a Access) client(address string) (*client, error) {
 		}
 		o = append(o, redis.DialUseTLS(true), redis.DialTLSConfig(config))
 	}
-	return &client{address: address, options: o}, nil
+	return &client{address: address, options: o, bare: !secured && password == ""}, nil
 }
 
 // Ready returns nil if the process at an address serves a read, for which it needs a quorum.
