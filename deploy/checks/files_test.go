@@ -45,13 +45,24 @@ func dockerfile(t *testing.T) (build, final instructions.Stage) {
 	return stages[0], stages[1]
 }
 
-// project loads a compose file with all its profiles, and checks it against the schema.
-func project(t *testing.T, kind string, environment types.Mapping) *types.Project {
+// token is the token or password of the clusters that have one.
+const token = "of-the-test"
+
+// loadProject loads a compose file with all its profiles, and checks it against the schema.
+func loadProject(t *testing.T, kind string, environment types.Mapping) (*types.Project, error) {
 	t.Helper()
-	p, err := loader.LoadWithContext(t.Context(), types.ConfigDetails{
+	return loader.LoadWithContext(t.Context(), types.ConfigDetails{
 		WorkingDir: "../compose", Environment: environment,
 		ConfigFiles: []types.ConfigFile{{Filename: "../compose/" + kind + ".yaml"}},
 	}, loader.WithProfiles([]string{"*"}))
+}
+
+// project is loadProject with the credentials. The name of the cluster may be empty.
+func project(t *testing.T, kind, cluster string) *types.Project {
+	t.Helper()
+	p, err := loadProject(t, kind, types.Mapping{
+		"PAXON_CLUSTER": cluster, "PAXON_TOKEN": token, "PAXON_REQUIREPASS": token,
+	})
 	require.NoError(t, err)
 	return p
 }
@@ -130,11 +141,14 @@ func TestTheImageHasNoBaseAndTheVersionOfGoOfTheModule(t *testing.T) {
 
 func TestComposeFiles(t *testing.T) {
 	for _, kind := range []string{"broadcast", "store"} {
-		p := project(t, kind, nil)
+		_, err := loadProject(t, kind, nil)
+		require.ErrorContains(t, err, "a secret of your own")
+		p := project(t, kind, "")
 		require.Len(t, p.Services, 4)
 		for name, s := range p.Services {
 			require.FileExists(t, s.Build.Context+"/"+s.Build.Dockerfile)
 			require.Equal(t, name, s.Volumes[0].Source, "each process has a volume of its own")
+			require.Equal(t, "links", s.Environment.ToMapping()["PAXON_TRUSTED_NETWORK"])
 			for _, port := range s.Ports {
 				require.Equal(t, "127.0.0.1", port.HostIP)
 			}

@@ -14,15 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// quoted returns a block of a page, from the indented line that begins with some words.
-func quoted(t *testing.T, page, begins string) string {
-	t.Helper()
-	block := regexp.MustCompile(`(?m)^ {4,}` + regexp.QuoteMeta(begins) + `.*\n( {4}.*\n)*`)
-	text := block.FindString(read(t, "../../docs/"+page))
-	require.NotEmpty(t, text, "%s has no %q", page, begins)
-	return regexp.MustCompile(`(?m)^ {4}`).ReplaceAllString(text, "")
-}
-
 // typed returns the words of a command line of a page.
 func typed(t *testing.T, page, begins string) []string {
 	t.Helper()
@@ -109,8 +100,7 @@ func (m machines) keepOut(t *testing.T, config string) {
 func (m machines) rotate(t *testing.T) {
 	t.Helper()
 	next := m.container(t, 1).newSecret(t)
-	steps := strings.Split(strings.TrimSpace(quoted(t, "security.md", "cp cluster.pem old.pem")), "\n")
-	for n, step := range steps {
+	for n, step := range rotation(t) {
 		for id := 1; id <= 3; id++ {
 			c := m.container(t, id)
 			c.put(t, "/etc/paxon/new.pem", next)

@@ -33,7 +33,7 @@ func TestACrashedProcessIsRestarted(t *testing.T) {
 		require.Equal(t, []string{"0"}, values(t, unit, "CoredumpFilter"))
 	}
 	for _, kind := range []string{"broadcast", "store"} {
-		for name, s := range project(t, kind, nil).Services {
+		for name, s := range project(t, kind, "").Services {
 			require.Equal(t, types.RestartPolicyOnFailure, s.Restart, "a removed %s must stay down", name)
 		}
 		require.Contains(t, []core.RestartPolicy{"", core.RestartPolicyAlways},

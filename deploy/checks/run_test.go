@@ -19,7 +19,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/compose-spec/compose-go/v2/types"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	core "k8s.io/api/core/v1"
@@ -46,7 +45,7 @@ func (compose) host(id int) string { return fmt.Sprint("p", id) }
 
 func (p compose) configure(t *testing.T, c *container, cluster string) {
 	t.Helper()
-	s := project(t, p.kind, types.Mapping{"PAXON_CLUSTER": cluster}).Services[p.host(c.id)]
+	s := project(t, p.kind, cluster).Services[p.host(c.id)]
 	require.DirExists(t, filepath.Join(c.root, s.Volumes[0].Target))
 	c.args, c.environment = s.Command, s.Environment.ToMapping()
 }
@@ -62,9 +61,6 @@ func (compose) ready(t *testing.T, _ *network, c *container) error {
 	_, err := c.exec(t, nil, c.image.health...)
 	return err
 }
-
-// token is the token or password of the clusters that have one.
-const token = "of-the-test"
 
 type kubernetes struct {
 	*manifest
@@ -262,8 +258,7 @@ func (c *cluster) write(t *testing.T, id int, text string) {
 		return
 	}
 	set := fmt.Sprintf("AUTH %s\r\nSET key %q", token, text)
-	const setAndQuit = "\r\n+OK\r\n+OK" // Compose has no password, so AUTH may fail.
-	c.expect(t, setAndQuit, func() (string, error) { return c.redis(t, id, set) })
+	c.expect(t, "+OK\r\n+OK\r\n+OK", func() (string, error) { return c.redis(t, id, set) })
 }
 
 // read waits until a process gives the text to a client outside of its container.
@@ -278,7 +273,7 @@ func (c *cluster) read(t *testing.T, id int, text string) {
 	})
 }
 
-func (c *cluster) refusesOtherPods(t *testing.T) {
+func (c *cluster) refusesStrangers(t *testing.T) {
 	t.Helper()
 	if !c.store {
 		_, err := c.get(t, 1, 7201, "/v1/deliveries?follow=false", "")
@@ -340,9 +335,7 @@ func life(t *testing.T, newCluster func() *cluster) {
 	old.container(t, 3).stop(t)
 	old.up(t, "", 3)
 	old.read(t, 3, "before the backup")
-	if _, shared := old.platform.(kubernetes); shared {
-		old.refusesOtherPods(t)
-	}
+	old.refusesStrangers(t)
 	to, members := "http://127.0.0.1:7201", []string{"members"}
 	if old.store {
 		to, members = "redis://127.0.0.1:6379", []string{"kv", "members"}

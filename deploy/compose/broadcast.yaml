@@ -1,7 +1,8 @@
 # Three processes of a broadcast cluster on one machine. docs/deploy.md is the manual.
 #
+#   export PAXON_TOKEN=$(openssl rand -hex 32)
 #   docker compose --file deploy/compose/broadcast.yaml up --build --wait
-#   curl -d hello http://127.0.0.1:7201/v1/broadcast
+#   curl --oauth2-bearer "$PAXON_TOKEN" -d hello http://127.0.0.1:7201/v1/broadcast
 name: paxon
 
 x-process: &process
@@ -17,14 +18,15 @@ x-process: &process
 
 x-cluster: &cluster
   PAXON_CLUSTER: ${PAXON_CLUSTER:-demo}
-  # The processes are on the project's own network, and the ports below are published on loopback only.
-  PAXON_TRUSTED_NETWORK: links,clients
-  PAXON_API_HOSTS: localhost # So a web page cannot reach them under a name of its own.
+  PAXON_TRUSTED_NETWORK: links # They stay on the project's own network.
+  # Before Docker 28, the local network reaches a port although it is published on 127.0.0.1.
+  PAXON_API_TOKENS: ${PAXON_TOKEN:?set it to a secret of your own}
+  PAXON_TOKEN: ${PAXON_TOKEN} # For the health check, and the commands of "docker compose exec".
   PAXON_AUTO_INIT: "true" # A trial needs no "paxon init". Remove this line before you store real data.
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_API: ":7201"
 
-# The ports need no credentials. Before you publish one beyond 127.0.0.1, give it some: see docs/security.md.
+# The ports have no TLS. Before you publish one beyond 127.0.0.1, see docs/security.md.
 services:
   p1:
     <<: *process

@@ -1,7 +1,8 @@
 # Three processes of the store on one machine. docs/deploy.md is the manual.
 #
+#   export PAXON_REQUIREPASS=$(openssl rand -hex 32)
 #   docker compose --file deploy/compose/store.yaml up --build --wait
-#   redis-cli -p 6379 set colour green
+#   REDISCLI_AUTH=$PAXON_REQUIREPASS redis-cli -p 6379 set colour green
 name: paxon-kv
 
 x-process: &process
@@ -17,16 +18,16 @@ x-process: &process
 
 x-cluster: &cluster
   PAXON_CLUSTER: ${PAXON_CLUSTER:-shop}
-  # The processes are on the project's own network, and the ports below are published on loopback only.
-  PAXON_TRUSTED_NETWORK: links,clients
-  PAXON_API_HOSTS: localhost # So a web page cannot reach them under a name of its own.
+  PAXON_TRUSTED_NETWORK: links # They stay on the project's own network.
+  # Before Docker 28, the local network reaches a port although it is published on 127.0.0.1.
+  PAXON_REQUIREPASS: ${PAXON_REQUIREPASS:?set it to a secret of your own}
   PAXON_AUTO_INIT: "true" # A trial needs no "paxon init". Remove this line before you store real data.
   PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
   PAXON_REDIS: ":6379"
   PAXON_METRICS: ":7201"
   PAXON_ENGINE: ordered # Or registers, which has no leader. Only a restore changes the engine of a store.
 
-# The ports need no credentials. Before you publish one beyond 127.0.0.1, give it some: see docs/security.md.
+# The ports have no TLS. Before you publish one beyond 127.0.0.1, see docs/security.md.
 services:
   p1:
     <<: *process
