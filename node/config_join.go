@@ -40,7 +40,7 @@ type Joining struct {
 	Role string `yaml:"role"`
 	// Token or TokenFile, and TLS, are the credentials for Via. They are those that an edit needs there.
 	Token     string       `yaml:"token" is:"secret"`
-	TokenFile string       `yaml:"tokenFile"`
+	TokenFile string       `yaml:"tokenFile" is:"credential-path"`
 	TLS       secure.Files `yaml:"tls"`
 	// Timeout is how long the process asks, by default a minute.
 	Timeout time.Duration `yaml:"timeout"`

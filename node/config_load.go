@@ -17,7 +17,7 @@ type Source struct {
 	File string
 	// Environment has variables as os.Environ returns them. Each key has one that overrides the file: PAXON_
 	// and the key's words in upper case, such as PAXON_RETAIN_BYTES or PAXON_TLS_CA. An empty variable counts
-	// as absent, except that of a secret. A name that resembles that of a key is an error.
+	// as absent, except that of a credential or its file. A name that resembles that of a key is an error.
 	Environment []string
 }
 

@@ -57,7 +57,7 @@ func (c Config) checkSecret() error {
 
 // noSecret is the rule for the files of each section but that of the links.
 func noSecret(f secure.Files) rule {
-	return rule{"secret", f.Secret, f.Secret == "", "cert, key or ca: a secret is only for the links"}
+	return rule{"secret", "given", f.Secret == "", "cert, key or ca: a secret is only for the links"}
 }
 
 // CheckTLSKeys returns a *ConfigError if the section of a configuration with that key names some files, but

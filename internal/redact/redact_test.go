@@ -42,3 +42,22 @@ func FuzzNoPasswordShows(f *testing.F) {
 		assert.Equal(t, want, redact.Address("http://ada:"+password+"@a:1"))
 	})
 }
+
+func TestIsCredential(t *testing.T) {
+	for _, credential := range []string{
+		"-----BEGIN PRIVATE KEY----- MC4C -----END PRIVATE KEY-----",
+		"first\nsecond",
+		"LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0tCg==",
+		"MC4CAQAwBQYDK2VwBCIEIJ/DYvh6SEqVTm50DFtMDoQikTmi",
+		"9f86d081884c7d659a2feaa0c55ad015\n",
+	} {
+		assert.True(t, redact.IsCredential(credential), credential)
+	}
+	for _, path := range []string{
+		"", "token", "cluster.pem\n", "paxon-production-token-2024", "secrets/production/process1/token",
+		"/run/Secrets/9f86d081884c7d659a2feaa0c55ad015", "./9f86d081884c7d659a2feaa0c55ad015",
+		`C:\Paxon\Secrets\Process1\token`, "theTokenOfTheProductionCluster",
+	} {
+		assert.False(t, redact.IsCredential(path), path)
+	}
+}

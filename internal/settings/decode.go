@@ -231,6 +231,11 @@ func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) err
 		if err := d.once(key, name.line); err != nil {
 			return err
 		}
+		if credentialPath(all[i]) {
+			if err := checkPathIn(d.resolve(value), name.line, key); err != nil {
+				return err
+			}
+		}
 		field := into.FieldByIndex(all[i].Index)
 		if err := d.decode(value, key, field); err != nil {
 			return err
@@ -240,6 +245,17 @@ func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) err
 		}
 		return checkField(all[i], field, name.line, key)
 	})
+}
+
+// checkPathIn is checkPath for the value of a key in a file.
+func checkPathIn(n ast.Node, line int, key string) error {
+	if empty(n) {
+		return checkPath("", line, key)
+	}
+	if s, single := scalarOf(n); single {
+		return checkPath(s.text, line, key)
+	}
+	return nil // The decoder refuses several values, and quotes none.
 }
 
 // checkField applies the tag "is" of a field to a value that was given.

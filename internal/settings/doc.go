@@ -15,7 +15,8 @@
 //	struct     has keys of its own, which errors name as "tls: cert"
 //
 // The tag is:"positive" refuses a number below 1. The tag is:"secret" is for a text or a list of texts at the
-// outermost level: it may not be empty, and neither Encode nor an error shows it.
+// outermost level: it may not be empty, and neither Encode nor an error shows it. The tag
+// is:"credential-path" is for the path of a credential's file: it may be neither empty nor the credential.
 //
 // Decode refuses text that deceives its reader, and names the reason. Such are a ~ or $NAME that only a shell
 // replaces, typographic quotes, and unusual or invisible spaces within a text. Single quotes around the text

@@ -54,7 +54,7 @@ func (e Environment) Override(into any) (given map[string]string, ignored []stri
 		i := slices.Index(names, name)
 		switch {
 		case !strings.HasPrefix(name, e.Prefix), slices.Contains(e.Reserved, name):
-		case i >= 0 && strings.TrimSpace(value) == "" && !secret(all[i].field):
+		case i >= 0 && strings.TrimSpace(value) == "" && !mustHaveValue(all[i].field):
 		case i >= 0:
 			if err := all[i].set(v, name, value); err != nil {
 				return nil, nil, err
@@ -145,6 +145,8 @@ func (l leaf) set(in reflect.Value, name, value string) error {
 		into.SetString(strings.TrimRight(value, "\r\n"))
 	case secret(l.field):
 		into.Set(reflect.ValueOf(items(value)))
+	case credentialPath(l.field):
+		err = cmp.Or(checkPath(value, 0, l.key), variable{l.key, strings.TrimSpace(value)}.decode(into))
 	default:
 		err = variable{l.key, strings.TrimSpace(value)}.decode(into)
 	}

@@ -9,6 +9,8 @@ import (
 	"unicode"
 
 	"github.com/agnivade/levenshtein"
+
+	"paxon/internal/redact"
 )
 
 // placeholder stands for a secret in the output of Encode. Decode refuses it, so a copy of that output
@@ -20,6 +22,27 @@ const notShown = "a value that is not shown"
 
 // secret reports whether a field is a secret: a text or a list of texts.
 func secret(f reflect.StructField) bool { return f.Tag.Get("is") == "secret" }
+
+// credentialPath reports whether a field is the path of a file with a credential.
+func credentialPath(f reflect.StructField) bool { return f.Tag.Get("is") == "credential-path" }
+
+// mustHaveValue reports whether a field is refused if it is given and empty. Other fields count as absent.
+func mustHaveValue(f reflect.StructField) bool { return secret(f) || credentialPath(f) }
+
+// expectedPath is what an error expects in place of a credential.
+const expectedPath = "the path of a file, and not its content"
+
+// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is the credential itself.
+// It must come before each check that quotes the text.
+func checkPath(text string, line int, key string) error {
+	switch {
+	case strings.TrimSpace(text) == "":
+		return &Error{line, key, "empty", "the path of a file, or no such key"}
+	case redact.IsCredential(text):
+		return &Error{line, key, notShown, expectedPath}
+	}
+	return nil
+}
 
 // hidden returns what Encode writes for a secret.
 func hidden(v reflect.Value) string {
@@ -48,8 +71,12 @@ func checkSecret(v reflect.Value, line int, key string) error {
 // conceal removes from an error all that may quote a secret of a text.
 func conceal(err error, text string, of reflect.Type) error {
 	e, ok := errors.AsType[*Error](err)
-	if !ok || e.Came == "empty" || e.Came == placeholder || strings.HasPrefix(e.Came, "given on line") {
+	if !ok || e.Came == "empty" || e.Came == placeholder || e.Expected == expectedPath ||
+		strings.HasPrefix(e.Came, "given on line") {
 		return err
+	}
+	if before, _, found := strings.Cut(text, "PRIVATE KEY-----"); found { // Any of its lines may be quoted.
+		return &Error{strings.Count(before, "\n") + 1, "", "a private key, which is not shown", expectedPath}
 	}
 	if e.Came == unknownKey && word.FindString(e.Key) == e.Key {
 		return err

@@ -15,15 +15,15 @@ import (
 // Files names the PEM files of one side of TLS connections. The zero value stands for no TLS.
 type Files struct {
 	// Cert has the certificate, followed by any intermediate certificates.
-	Cert string `yaml:"cert,omitempty"`
+	Cert string `yaml:"cert,omitempty" is:"credential-path"`
 	// Key has the private key of the certificate, not encrypted. It may be the same file as Cert.
-	Key string `yaml:"key,omitempty"`
+	Key string `yaml:"key,omitempty" is:"credential-path"`
 	// CA has one or more certificates. One of them must have signed the certificate of the other side.
-	CA string `yaml:"ca,omitempty"`
+	CA string `yaml:"ca,omitempty" is:"credential-path"`
 	// Secret replaces the other three, and is only for the links. It is the same file at all processes, which
 	// NewSecret makes. Each process issues its own certificate with it. The file may have several secrets:
 	// the first one signs, and all are accepted.
-	Secret string `yaml:"secret,omitempty"`
+	Secret string `yaml:"secret,omitempty" is:"credential-path"`
 }
 
 // FileError says why a file cannot be used.
@@ -141,7 +141,7 @@ func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.C
 	if _, err := key.privateKey(keyPEM); err != nil {
 		return none, nil, err
 	}
-	pair, err := tls.X509KeyPair([]byte(certPEM), []byte(keyPEM))
+	pair, err := tls.X509KeyPair(separated(certPEM), separated(keyPEM))
 	if err != nil {
 		return none, nil, key.wrong(
 			fmt.Sprintf("does not match the certificate in %q (%v)", cert.path, err),
@@ -189,11 +189,18 @@ func (f file) certificates(content string) ([]*x509.Certificate, error) {
 	return all, nil
 }
 
+// separated begins each PEM block on a line of its own, as package pem needs. Where two files were joined, the
+// first may lack its last newline, and the second may have a byte order mark.
+func separated(content string) []byte {
+	lines := strings.NewReplacer("----------BEGIN ", "-----\n-----BEGIN ", "\uFEFF", "\n")
+	return []byte(lines.Replace(content))
+}
+
 // blocks returns the PEM blocks whose type ends with kind, at least one.
 func (f file) blocks(content, kind string) ([]*pem.Block, error) {
 	var found []*pem.Block
 	var types []string
-	for b, rest := pem.Decode([]byte(content)); b != nil; b, rest = pem.Decode(rest) {
+	for b, rest := pem.Decode(separated(content)); b != nil; b, rest = pem.Decode(rest) {
 		types = append(types, b.Type)
 		if strings.HasSuffix(b.Type, kind) {
 			found = append(found, b)

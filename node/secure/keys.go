@@ -15,9 +15,9 @@ import (
 // KeyFiles names the files of the keys that sign, for variants with liars. The zero value stands for none.
 type KeyFiles struct {
 	// Private has the own Ed25519 key as PEM (PKCS #8), not encrypted.
-	Private string `yaml:"private,omitempty"`
+	Private string `yaml:"private,omitempty" is:"credential-path"`
 	// Public has the public keys of all processes and clients: see PublicKeys.Line.
-	Public string `yaml:"public,omitempty"`
+	Public string `yaml:"public,omitempty" is:"credential-path"`
 }
 
 // IsZero says whether no file is named.

@@ -1,7 +1,10 @@
 package secure_test
 
 import (
+	"bytes"
 	"crypto/x509"
+	"errors"
+	"io/fs"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -74,4 +77,38 @@ func TestAWrongSecretIsRefused(t *testing.T) {
 	require.ErrorContains(t, files.CheckWaryProcess("red", 1), "lets one process pass for another")
 	_, err := files.Client("localhost", nil)
 	require.ErrorContains(t, err, "is only for the links")
+}
+
+// Templates and $(…) drop the last newline of a file, and some editors begin one with a byte order mark.
+func TestSecretsMayBeJoinedWithoutANewline(t *testing.T) {
+	old, next := bytes.TrimSpace(newSecret(t)), newSecret(t)
+	for _, between := range []string{"", "\uFEFF", "\n\uFEFF"} {
+		joined := slices.Concat(old, []byte(between), next)
+		connect(t, start(t, 1, over(secretFile(t, joined), 1), nil),
+			start(t, 2, over(secretFile(t, slices.Concat(next, old)), 2), nil))
+	}
+	_, err := secretFile(t, slices.Concat(old[:len(old)-40], next)).Expiry()
+	require.ErrorContains(t, err, "cut off or damaged")
+}
+
+// Programs and the flags of clients name files without a configuration that could refuse them.
+func TestAKeyInPlaceOfItsPathIsNotShown(t *testing.T) {
+	key := string(newSecret(t))
+	second := func(_ any, err error) error { return err }
+	for _, err := range []error{
+		second(secure.Files{Secret: key}.Client("host", nil)),
+		secure.Files{Cert: key, Key: key}.Check(),
+		second(secure.Files{Secret: key}.Expiry()),
+		second(secure.Files{CA: key}.Client("host", nil)),
+		second(secure.ReadPrivateKey(key)),
+		second(secure.ReadPublicKeys(key)),
+		second(secure.ReadSecret(key)),
+		second(secure.NewSecrets(nil, key, nil)),
+	} {
+		require.ErrorContains(t, err, "not shown")
+		require.NotErrorIs(t, err, fs.ErrNotExist, "no restart cures it")
+		for ; err != nil; err = errors.Unwrap(err) {
+			require.NotContains(t, err.Error(), "BEGIN")
+		}
+	}
 }

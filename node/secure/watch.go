@@ -13,6 +13,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/redact"
 	"paxon/internal/text"
 )
 
@@ -29,15 +30,28 @@ const (
 // file is a path, and the key of Files that names it. An empty path stands for an empty file.
 type file struct{ key, path string }
 
-// wrong returns an error that begins with the path.
+// wrong returns an error that begins with the path, unless that is the credential itself.
 func (f file) wrong(came, expected string) *FileError {
+	if redact.IsCredential(f.path) {
+		return f.misplaced()
+	}
 	return &FileError{Key: f.key, Came: fmt.Sprintf("%q %s", f.path, came), Expected: expected}
+}
+
+// misplaced is the error for a credential in place of its path.
+func (f file) misplaced() *FileError {
+	return &FileError{
+		Key: f.key, Came: "a value that is not shown", Expected: "the path of a file, and not its content",
+	}
 }
 
 // read returns the text of the file. The error is a *FileError.
 func (f file) read() (string, error) {
 	if f.path == "" {
 		return "", nil
+	}
+	if redact.IsCredential(f.path) { // The error of Open would quote it.
+		return "", f.misplaced()
 	}
 	opened, err := os.Open(f.path)
 	if err != nil {

@@ -1,0 +1,97 @@
+package nodecmd
+
+import (
+	"encoding/base64"
+	"reflect"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/curable"
+	"paxon/internal/settings"
+	"paxon/kv/host"
+	"paxon/node"
+	"paxon/node/secure"
+)
+
+var namesACredential = regexp.MustCompile(`(?i)(file|cert|\bkey|\bca|secret|private|public)$`)
+
+// credentialKeys returns each key that names the file of a credential, such as "tls: key".
+func credentialKeys(of reflect.Type, outer string) (all []string) {
+	for f := range of.Fields() {
+		key, _, _ := strings.Cut(f.Tag.Get("yaml"), ",")
+		switch {
+		case key == "" || key == "-":
+		case f.Type.Kind() == reflect.Struct:
+			all = append(all, credentialKeys(f.Type, outer+key+": ")...)
+		case namesACredential.MatchString(key):
+			all = append(all, outer+key)
+		}
+	}
+	return all
+}
+
+// eachCredentialKey calls do with each such key of both kinds of process, and a file that is valid without it.
+func eachCredentialKey(t *testing.T, do func(key, file string)) {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	count := 0
+	for file, config := range map[string]reflect.Type{
+		ofNode: reflect.TypeFor[node.Config](), ofStore: reflect.TypeFor[host.Config](),
+	} {
+		for _, key := range credentialKeys(config, "") {
+			do(key, file+"process: 1\n")
+			count++
+		}
+	}
+	require.GreaterOrEqual(t, count, 25)
+}
+
+func variableOf(key string) string { return settings.Environment{Prefix: "PAXON_"}.Name(key) }
+
+// entry returns the lines of a file that give a key a value. Further lines of the value are not indented.
+func entry(key, value string) (lines string) {
+	for depth, name := range strings.Split(key, ": ") {
+		lines += "\n" + strings.Repeat(" ", depth) + name + ":"
+	}
+	return lines + " " + value + "\n"
+}
+
+func TestACredentialInPlaceOfItsPathIsNotShown(t *testing.T) {
+	content, err := secure.NewSecret()
+	require.NoError(t, err)
+	pem, encoded := string(content), base64.StdEncoding.EncodeToString(content)
+	const token = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+	hides := func(key string, k Check, file string) {
+		k.KeysOnly = true
+		out, err := check(t, k, file)
+		require.ErrorContains(t, err, "not shown: expected the path", key)
+		assert.False(t, curable.Is(err), key)
+		assert.NotRegexp(t, `BEGIN|[A-Za-z0-9+/]{20}`, out+err.Error(), key)
+	}
+	eachCredentialKey(t, func(key, file string) {
+		for _, value := range []string{pem, `"` + pem + `"`, strconv.Quote(pem), encoded, token} {
+			hides(key, Check{Environment: []string{variableOf(key) + "=" + value}}, file)
+		}
+		block := strings.ReplaceAll("|\n"+pem, "\n", "\n    ")
+		for _, value := range []string{pem, block, strconv.Quote(pem), encoded, token} {
+			hides(key, Check{}, file+entry(key, value))
+		}
+	})
+}
+
+// A template leaves a path empty if its variable is missing. The server would then admit everybody.
+func TestAnEmptyPathOfACredentialIsRefused(t *testing.T) {
+	eachCredentialKey(t, func(key, file string) {
+		_, err := check(t, Check{Environment: []string{variableOf(key) + "="}}, file)
+		assert.ErrorContains(t, err, variableOf(key)+": empty: expected the path")
+		for _, value := range []string{"", `""`} {
+			_, err = check(t, Check{}, file+entry(key, value))
+			assert.ErrorContains(t, err, key+": empty: expected the path")
+		}
+	})
+}
