@@ -37,8 +37,8 @@
 //
 //   - Ω detects failures, so an idle leader sends nothing. A process stands as soon as Ω trusts it, and gets
 //     the broadcasts. The random election time-out runs only while that process does not lead, and at
-//     those that have refused it for its log. Of the candidates that split a vote, the better one stands
-//     again: the one with the later log, or else with the lower number.
+//     those that have refused it for its log. If two of those split a vote, the better one stands again at
+//     once: the one with the later log, or else with the lower number.
 //   - Without heartbeats, an idle leader would not notice that another has won a later term. So a process
 //     with an undelivered entry keeps sending its term to Ω's choice, unless it has voted for that process
 //     or has had an APPEND from it in this term.

@@ -16,23 +16,24 @@ func (s *server) trust(trusted bool) {
 	s.trusted = trusted
 }
 
-// timeOut counts a tick without a leader's word (Fig. 2, followers and candidates).
-//
-// A process that has refused a worse candidate stands at its next tick. Ω's choice waits for three ticks,
-// which are longer than any one, so it does not depose that process. Its time-out grows with each election in
-// vain, so that it has the time to get a long log.
+// timeOut counts a tick without a leader's word (Fig. 2, followers and candidates). The time-out is two
+// ticks. That of Ω's choice doubles with each election in vain, so that it has the time to get a long log.
 func (s *server) timeOut() {
 	if !s.trusted && !s.refused {
 		return
 	}
 	switch s.silence++; {
-	case s.refused && s.silence > 0:
+	case s.refused && s.silence >= 2:
 		s.stand()
-	case s.silence > 2<<s.doublings:
+	case s.silence >= 2<<s.doublings:
 		s.doublings = min(s.doublings+1, mostDoublings)
 		s.stand()
 	}
 }
+
+// giveWay begins a time-out that is long enough for another process to stand and win. A new term of this
+// process would depose that one.
+func (s *server) giveWay() { s.silence, s.doublings = 0, max(s.doublings, 1) }
 
 // tellTerm sends the term to Ω's choice while an entry is undelivered, unless that process is known to be in
 // this term. It may still lead an earlier one. An idle leader sends nothing, so no refusal would depose it,
@@ -67,28 +68,33 @@ func (s *server) onRequestVote(from process.ID, m RequestVote) {
 	upToDate := s.rules.UpToDate(m, s.last(), s.termAt(s.last()))
 	switch chosen := s.broadcast.Log().Leader(); {
 	case upToDate && m.Term == s.Term && s.Voted == 0:
-		s.Voted, s.silence, s.refused = from, 0, false
-		s.doublings = max(s.doublings, 1) // After a split vote, the candidate needs time for another term.
+		s.Voted, s.refused = from, false
+		s.giveWay()
 		s.save()
 	case s.leads() || s.leader != 0: // This term needs no other candidate.
+	case !s.trusted && s.beats(from, m):
+		s.stand()
 	case !upToDate && (chosen == from || chosen == 0):
 		// Ω's choice needs a leader that sends it the log. It may learn of the choice before this process.
 		s.refused = true
-	case s.votes != nil && m.Term == s.Term:
-		// The vote is split. Only the better of the two stands again, so each term has fewer candidates.
-		// It lets a tick pass, because the other may still win.
-		s.refused = !upToDate || m == s.request() && s.self < from
-		s.silence = -1
 	}
 	s.out.Send(from, Vote{s.Term, m.Term == s.Term && s.Voted == from})
+}
+
+// beats reports whether this process and a rival split a vote, and this one has the later log, or else the
+// lower number. Only that one stands again, so each term has fewer candidates.
+func (s *server) beats(rival process.ID, m RequestVote) bool {
+	splits := s.votes != nil && m.Term == s.Term
+	behind := !s.rules.UpToDate(m, s.last(), s.termAt(s.last()))
+	return splits && (behind || m == s.request() && s.self < rival)
 }
 
 func (s *server) request() RequestVote { return RequestVote{s.Term, s.last(), s.termAt(s.last())} }
 
 // onVote makes a candidate with a majority the leader (Fig. 2, candidates).
 func (s *server) onVote(from process.ID, m Vote) {
-	if !m.Granted { // The sender may have a better log, and then stands at its next tick.
-		s.silence = min(s.silence, 0)
+	if !m.Granted { // The sender may have a better log, and then stands.
+		s.giveWay()
 	}
 	if s.votes == nil || m.Term < s.Term || !m.Granted {
 		return

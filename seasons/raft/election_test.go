@@ -73,7 +73,7 @@ func TestAMajorityThatRestartsSoonElectsALeader(t *testing.T) {
 	net := distant{100 * time.Millisecond}
 	for _, back := range [][]process.ID{{1, 2, 3}, {1, 3, 4, 5}, {1, 2, 3, 4, 5}} {
 		for seed := range uint64(15) {
-			assert.Less(t, firstWrite(t, net, back, seed), 14*net.roundTrip, "%v, seed %d", back, seed)
+			assert.Less(t, firstWrite(t, net, back, seed), 13*net.roundTrip, "%v, seed %d", back, seed)
 		}
 	}
 }

@@ -85,6 +85,5 @@ func (q sequencer) Turn(log tob.Log) {
 	q.server.serve(log) // It moves each follower behind the new base.
 }
 
-// Arriving implements process.Listener. An APPEND or a vote may wait behind the long packet, so the next
-// tick does not count.
-func (s *server) Arriving(process.ID) { s.silence = -1 }
+// Arriving implements process.Listener. An APPEND or a vote may wait behind the long packet.
+func (s *server) Arriving(process.ID) { s.silence = 0 }

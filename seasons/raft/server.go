@@ -22,7 +22,7 @@ type server struct {
 	leader    process.ID               // The sender of this term's APPENDs, 0 before the first.
 
 	trusted   bool // Ω trusts this process.
-	refused   bool // It has refused a worse candidate, and has seen no better one since.
+	refused   bool // It has refused a candidate for its log, and has seen no better one since.
 	silence   int  // The ticks of the election time-out that have passed.
 	doublings int  // Of the time-out.
 
