@@ -8,12 +8,12 @@ import (
 // ofRaft has the searches of Raft. A round is a term. No timer fires, so only Ω makes a process stand.
 func ofRaft() []Row {
 	return []Row{
-		{terms("raft", 3, 2, 1, 0, 2).led(), 31656, 421867, 38, false},
-		{terms("raft", 3, 1, 1, 1, 1).led(), 33313, 346590, 34, false},
-		{terms("raft", 3, 1, 1, 0, 1), 7032, 63570, 28, false},
-		{terms("raft", 3, 1, 2, 0, 1), 290413, 3045022, 44, true},
-		{terms("raft", 2, 2, 2, 0, 1, 1), 1958, 8958, 29, false},
-		{terms("raft", 2, 2, 2, 1, 1), 8689, 46591, 34, false},
+		{terms("raft", 3, 2, 1, 0, 2).led(), 43543, 588577, 38, false},
+		{terms("raft", 3, 1, 1, 1, 1).led(), 42099, 454028, 34, false},
+		{terms("raft", 3, 1, 1, 0, 1), 8962, 83616, 29, false},
+		{terms("raft", 3, 1, 2, 0, 1), 346664, 3809463, 44, true},
+		{terms("raft", 2, 2, 2, 0, 1, 1), 2009, 9294, 29, false},
+		{terms("raft", 2, 2, 2, 1, 1), 9536, 53670, 35, false},
 	}
 }
 

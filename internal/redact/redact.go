@@ -38,7 +38,7 @@ func Address(address string) string {
 var encoded = regexp.MustCompile(`^[A-Za-z0-9+][A-Za-z0-9+/=]{23,}$`)
 
 // IsCredential reports whether a text that should be the path of a credential is the credential itself. It
-// recognizes PEM, several lines, and hex or base64. A password that looks like a file's name is not recognized.
+// recognizes PEM, several lines, and hex or base64. It misses a password that looks like a file's name.
 func IsCredential(path string) bool {
 	path = strings.TrimSpace(path)
 	if strings.Contains(path, "-----BEGIN") || strings.Contains(path, "\n") {

@@ -32,8 +32,8 @@ func mustHaveValue(f reflect.StructField) bool { return secret(f) || credentialP
 // expectedPath is what an error expects in place of a credential.
 const expectedPath = "the path of a file, and not its content"
 
-// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is the credential itself.
-// It must come before each check that quotes the text.
+// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is the credential
+// itself. It must come before each check that quotes the text.
 func checkPath(text string, line int, key string) error {
 	switch {
 	case strings.TrimSpace(text) == "":

@@ -189,8 +189,8 @@ func (f file) certificates(content string) ([]*x509.Certificate, error) {
 	return all, nil
 }
 
-// separated begins each PEM block on a line of its own, as package pem needs. Where two files were joined, the
-// first may lack its last newline, and the second may have a byte order mark.
+// separated begins each PEM block on a line of its own, as package pem needs. Where two files were joined,
+// the first may lack its last newline, and the second may have a byte order mark.
 func separated(content string) []byte {
 	lines := strings.NewReplacer("----------BEGIN ", "-----\n-----BEGIN ", "\uFEFF", "\n")
 	return []byte(lines.Replace(content))

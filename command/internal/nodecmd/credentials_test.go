@@ -35,7 +35,7 @@ func credentialKeys(of reflect.Type, outer string) (all []string) {
 	return all
 }
 
-// eachCredentialKey calls do with each such key of both kinds of process, and a file that is valid without it.
+// eachCredentialKey calls do with each such key of both kinds of process, and a valid file without it.
 func eachCredentialKey(t *testing.T, do func(key, file string)) {
 	t.Helper()
 	t.Chdir(t.TempDir())
