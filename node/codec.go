@@ -1,6 +1,7 @@
 package node
 
 import (
+	"paxon/internal/inquiry"
 	"paxon/internal/report"
 	"paxon/node/internal/digest"
 	"paxon/seasons"
@@ -14,7 +15,7 @@ func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) 
 	for i, m := range seasons.Added() {
 		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
-	types = append(types, report.Durable{}, offer{})
+	types = append(types, report.Durable{}, offer{}, inquiry.Packet{})
 	return wire.New(kind, append(types, digest.Report{}, digest.Configured{}, report.Receiving{})...)
 }
 

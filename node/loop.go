@@ -1,6 +1,7 @@
 package node
 
 import (
+	"paxon/internal/inquiry"
 	"paxon/node/memory"
 	"paxon/process"
 	"paxon/retransmit"
@@ -17,8 +18,9 @@ type loop struct {
 	hosted  hosted
 	marks   *marks
 	gate    gate
-	// founding gets the offers.
+	// These get their packets also while the gate is closed.
 	founding *founding
+	desk     *inquiry.Desk
 	// atATime is after how many packets the guards are evaluated within an iteration, 0 for only at its end.
 	// A process may read more instances at a time than a leader may have open. There would be no room for the
 	// last ones, because the first are not delivered yet. No process would send them again.
@@ -99,11 +101,7 @@ func (l *loop) handle() {
 		if l.atATime > 0 && i > 0 && i%l.atATime == 0 && !l.gate.closed {
 			l.hosted.guards()
 		}
-		if o, is := a.packet.Body.(offer); is {
-			l.founding.hear(a.from, o)
-		} else if !l.gate.closed {
-			l.hosted.receive(a.from, a.packet)
-		}
+		l.dispatch(a.from, a.packet)
 	}
 	l.busy = len(l.mail.submissions) > 0
 	for _, s := range l.mail.submissions {
@@ -113,6 +111,20 @@ func (l *loop) handle() {
 	}
 	l.mail = mail{
 		emptied(l.mail.calls), emptied(l.mail.packets), emptied(l.mail.submissions),
+	}
+}
+
+// dispatch hands a packet of a peer to the part that it is for.
+func (l *loop) dispatch(from process.ID, p retransmit.Packet) {
+	switch m := p.Body.(type) {
+	case offer:
+		l.founding.hear(from, m)
+	case inquiry.Packet:
+		l.desk.Receive(from, m)
+	default:
+		if !l.gate.closed {
+			l.hosted.receive(from, p)
+		}
 	}
 }
 

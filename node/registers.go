@@ -14,6 +14,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/internal/deep"
+	"paxon/internal/inquiry"
 	"paxon/internal/report"
 	"paxon/node/storage"
 	"paxon/process"
@@ -133,7 +134,8 @@ func (c RegistersConfig) plan() (p plan, err error) {
 		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
 		Records: fmt.Sprint(caspaxos.Format, "-", p.records.Fingerprint()), Founds: !c.Join,
 	}
-	p.packets, err = wire.New(c.codec(), append(anys(caspaxos.Messages()), report.Durable{}, offer{})...)
+	messages := append(anys(caspaxos.Messages()), report.Durable{}, offer{}, inquiry.Packet{})
+	p.packets, err = wire.New(c.codec(), messages...)
 	return p, err
 }
 

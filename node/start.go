@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"errors"
 
 	"github.com/sirupsen/logrus"
@@ -24,7 +25,7 @@ type plan struct {
 	otherwise func(p process.ID) string
 }
 
-// kind is a Node or Registers. Its methods are the steps of a start in which the two differ, in their order.
+// kind is a Node or Registers. Its first methods are the steps of a start in which the two differ.
 type kind interface {
 	// host makes a loop run the parts of this kind. The storage is open.
 	host(l *loop, p plan) error
@@ -38,6 +39,11 @@ type kind interface {
 	startParts()
 	// connected is called by the links when a peer is connected, also again.
 	connected(p process.ID)
+
+	// These describe the process to its peers: see openDesk.
+	timing() (Timeouts, Limits)
+	summarize(ctx context.Context, into *summary) error
+	Ready(ctx context.Context) error
 }
 
 // start runs a process on its directory. After an error, all that it has opened is closed.
@@ -88,6 +94,7 @@ func (r *running) assemble(k kind, p plan) error {
 		"cluster": p.config.Cluster, "dir": p.config.Dir,
 		"incarnation": uint64(r.storage.Incarnation()), "address": r.links.Addr().String(),
 	}), p)
+	r.openDesk(k, p.config)
 	r.logFounding(p.config)
 	if err := r.awaitsAccusers(); err != nil {
 		r.log.WithError(err).Error("the process takes no part yet")
@@ -106,6 +113,9 @@ func (r *running) connectAndBuild(k kind, p plan) error {
 		Directory: r.storage.Directory(), Quorate: r.quorate,
 		Disowned: func(err *link.RefusedError) { r.accused(err.Peer, err) },
 		Features: []string{featureProbes, featureCharter},
+	}
+	if r.liars == 0 {
+		links.Features = append(links.Features, featureInquiries)
 	}
 	rules := r.directoryRules(p)
 	host := k.greet(&links, &rules, p)

@@ -123,6 +123,15 @@ func leaves(of reflect.Type, outer string, index []int) []leaf {
 	return all
 }
 
+// Values returns the text of each value of a struct, by its key. It hides nothing.
+func Values(of any) map[string]string {
+	all, v := map[string]string{}, reflect.ValueOf(of)
+	for _, l := range leaves(v.Type(), "", nil) {
+		all[l.key] = encode(v.FieldByIndex(l.index))
+	}
+	return all
+}
+
 // Changed returns the keys whose values differ between two structs of one type.
 func Changed[T any](a, b T) []string {
 	var keys []string

@@ -120,7 +120,7 @@ func (p *Process) openEngine(c Config) (engine, error) {
 
 // commands returns the commands for operators. Only some engines can change their members.
 func (e engine) commands() []redis.Command {
-	all := []redis.Command{e.initCommand()}
+	all := []redis.Command{e.initCommand(), e.statusCommand()}
 	if e.members == nil {
 		return all
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/inquiry"
 	"paxon/internal/logqueue"
 	"paxon/internal/ports"
 	"paxon/kv"
@@ -78,6 +79,7 @@ func Open(config Config) (_ *Process, err error) {
 	if p.engine, err = p.openEngine(config); err != nil {
 		return nil, err
 	}
+	inquiry.Of(p.engine.monitor.Log()).Compare(config.compared())
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
 	p.stopKeeping = handover.Keep(config.Dir, expiry, p.log)

@@ -15,21 +15,23 @@ import (
 
 // serveMetrics starts the server for metrics and probes, if the configuration has an address for it.
 func (p *Process) serveMetrics(c Config, expiry *kv.Expiry) error {
+	m := p.engine.monitor
+	m.WatchFiles("redisTLS", p.redisTLS)
+	access := api.Access{
+		PublicReads: true, Tokens: c.passwords(),
+		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
+		HideReasons: c.onlyCertificates(), TrustedNetwork: c.trustsClients(), Hosts: c.APIHosts,
+	}
 	if c.Metrics == "" {
+		api.NewMonitor(m, access) // It also makes the status for PAXON.STATUS, and for the peers.
 		return nil
 	}
 	listener, err := api.Listen(c.Metrics)
 	if err != nil {
 		return err
 	}
-	m := p.engine.monitor
 	m.Register(collector{cmp.Or(c.Engine, DefaultEngine), p.engine.Engine, expiry, p.server})
-	m.WatchFiles("redisTLS", p.redisTLS)
-	p.monitor = api.ServeMonitor(m, listener, api.Access{
-		PublicReads: true, Tokens: c.passwords(),
-		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
-		HideReasons: c.onlyCertificates(), TrustedNetwork: c.trustsClients(), Hosts: c.APIHosts,
-	})
+	p.monitor = api.ServeMonitor(m, listener, access)
 	p.log.WithField("metrics", p.monitor.Addr().String()).Info("serving")
 	return nil
 }

@@ -2,12 +2,14 @@ package api
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"time"
 
 	"paxon/client"
 	"paxon/internal/build"
+	"paxon/internal/inquiry"
 	"paxon/node"
 	"paxon/process"
 )
@@ -54,6 +56,10 @@ type status struct {
 	Warnings   map[string]string    `json:"warnings,omitempty"` // By kind.
 
 	Directories map[process.ID]string `json:"directories,omitempty"`
+
+	// These are only for a client with credentials.
+	inquiry.Profile
+	Others map[process.ID]json.RawMessage `json:"others,omitempty"` // What each peer says about itself.
 }
 
 func byzantineOf(s *node.ByzantineStatus) *client.Byzantine {
@@ -134,12 +140,29 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultTimeout, errors.New(
 		"the event loop does not answer: /metrics has the figures that do not need it"))
 	defer cancel()
-	s, err := h.monitor.Status(ctx)
+	others, err := h.askPeers(ctx, r)
 	if err != nil {
-		answerError(w, h.shownError(r, err))
+		answerError(w, err)
 		return
 	}
-	var out status
+	out, err := h.ownStatus(ctx, func(err error) error { return h.shownError(r, err) })
+	if err != nil {
+		answerError(w, err)
+		return
+	}
+	out.Others, out.Warnings = others, h.shownWarnings(r, out.Warnings)
+	if h.guard.withheld(r) != "" {
+		out.Profile = inquiry.Profile{}
+	}
+	answer(w, http.StatusOK, out)
+}
+
+// ownStatus describes the process. Each error of the monitor passes through shown.
+func (h *handler) ownStatus(ctx context.Context, shown func(error) error) (out status, err error) {
+	s, err := h.monitor.Status(ctx)
+	if err != nil {
+		return out, shown(err)
+	}
 	if s.Node != nil {
 		out = statusOf(*s.Node)
 	} else {
@@ -148,12 +171,13 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if m := s.Replica; m != nil {
 		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
-	out.Damaged, out.Warnings = s.Damaged(), h.shownWarnings(r, s.Warnings())
+	out.Damaged, out.Warnings = s.Damaged(), s.Warnings()
+	out.Profile = inquiry.Of(h.monitor.Log()).Profile()
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
-		out.Ready, out.Problem = false, h.shownError(r, err).Error()
+		out.Ready, out.Problem = false, shown(err).Error()
 	}
-	answer(w, http.StatusOK, out)
+	return out, nil
 }
 
 func statusOf(s node.Status) status {

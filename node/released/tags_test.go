@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/internal/inquiry"
 	"paxon/internal/report"
 	"paxon/internal/steward"
 	"paxon/machine/replica"
@@ -52,7 +53,7 @@ func TestTagsAreFixed(t *testing.T) {
 		common = append(common, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
 	common = append(common, digest.Report{}, digest.Configured{}, report.Receiving{}, steward.Status{},
-		report.Durable{})
+		inquiry.Packet{}, report.Durable{})
 	now := slices.Concat(tags(t, "every variant", common, 0), tags(t, "CASPaxos", caspaxos.Messages(), 0))
 	plain, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)

@@ -51,10 +51,10 @@ func OpenAuthority(cert, key string) (*Authority, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !w.value.chain[0].IsCA {
+	if !w.last().chain[0].IsCA {
 		return nil, file{"cert", cert}.wrong("may not sign certificates", "the certificate of a CA")
 	}
-	return &Authority{w.value.chain[0], w.value.own.PrivateKey}, nil
+	return &Authority{w.last().chain[0], w.last().own.PrivateKey}, nil
 }
 
 // Expiry returns when the CA expires. Its certificates are not accepted after that.

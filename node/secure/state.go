@@ -23,6 +23,7 @@ type State struct {
 type Watch struct {
 	look    func() State
 	current func() *credentials // Nil for secrets. It returns nil if the files were never good.
+	last    func() *credentials // The same without a look at the files.
 }
 
 // State looks at the files as a new connection does. So it takes new files into use, or logs why not. It
@@ -78,25 +79,28 @@ func WatchOf(n link.Network) *Watch {
 	if !ok {
 		return nil
 	}
+	opened := func(get func(*watched[*credentials]) *credentials) func() *credentials {
+		return func() *credentials {
+			if files, err := secured.open(); err == nil {
+				return get(files)
+			}
+			return nil
+		}
+	}
 	return &Watch{func() State {
 		files, err := secured.open()
 		if err != nil {
 			return State{Refused: err}
 		}
 		return watchOf(files).look()
-	}, func() *credentials {
-		if files, err := secured.open(); err == nil {
-			return files.current()
-		}
-		return nil
-	}}
+	}, opened((*watched[*credentials]).current), opened((*watched[*credentials]).last)}
 }
 
 func watchOf(files *watched[*credentials]) *Watch {
 	return &Watch{func() State {
 		c, refused := files.look()
 		return State{c.end, refused}
-	}, files.current}
+	}, files.current, files.last}
 }
 
 // Watch returns the Watch of the file of secrets, and nil if there is none.
@@ -114,11 +118,7 @@ func (s *Secrets) Watch() *Watch {
 // have signed the chain count, and of several the one that lasts longest. If none has, the CAs are only for
 // the other side, and all count.
 func endOf(chain, trusted []*x509.Certificate) time.Time {
-	signers := slices.DeleteFunc(slices.Clone(trusted), func(ca *x509.Certificate) bool {
-		return !slices.ContainsFunc(chain, func(c *x509.Certificate) bool {
-			return c.Equal(ca) || bytes.Equal(c.RawIssuer, ca.RawSubject) && c.CheckSignatureFrom(ca) == nil
-		})
-	})
+	signers := signersOf(chain, trusted)
 	if len(signers) == 0 {
 		signers = trusted
 	}
@@ -129,6 +129,15 @@ func endOf(chain, trusted []*x509.Certificate) time.Time {
 		return time.Time{}
 	}
 	return slices.MinFunc(chain, byEnd).NotAfter
+}
+
+// signersOf returns the trusted CAs that have signed a certificate of a chain, or are part of it.
+func signersOf(chain, trusted []*x509.Certificate) []*x509.Certificate {
+	return slices.DeleteFunc(slices.Clone(trusted), func(ca *x509.Certificate) bool {
+		return !slices.ContainsFunc(chain, func(c *x509.Certificate) bool {
+			return c.Equal(ca) || bytes.Equal(c.RawIssuer, ca.RawSubject) && c.CheckSignatureFrom(ca) == nil
+		})
+	})
 }
 
 func longestLived(all []*x509.Certificate) *x509.Certificate { return slices.MaxFunc(all, byEnd) }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -89,8 +90,9 @@ type watched[T any] struct {
 	parse func(contents []string) (T, error)
 	log   logrus.FieldLogger
 
+	value atomic.Pointer[T] // The last good one.
+
 	mu       sync.Mutex
-	value    T             // The last good one.
 	contents []string      // Those that value was parsed from.
 	seen     []fs.FileInfo // Of the files just before they were last read; nil for a missing one.
 	readAt   time.Time
@@ -123,13 +125,16 @@ func (w *watched[T]) current() T {
 	return value
 }
 
+// last returns the last good value. It does not look at the files, and so never waits.
+func (w *watched[T]) last() T { return *w.value.Load() }
+
 // look is current, and also returns why the files cannot be used.
 func (w *watched[T]) look() (_ T, refused error) {
 	infos := w.stat()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if time.Since(w.readAt) < trustFor && slices.EqualFunc(w.seen, infos, w.unchanged) {
-		return w.value, w.problem
+		return w.last(), w.problem
 	}
 	changed, err := w.load(infos)
 	switch {
@@ -139,7 +144,7 @@ func (w *watched[T]) look() (_ T, refused error) {
 		w.log.WithError(err).Warn("files cannot be used: the last good ones stay in use")
 	}
 	w.problem = err
-	return w.value, err
+	return w.last(), err
 }
 
 // sameProblem compares two errors, up to the present time that crypto/x509 puts into some.
@@ -184,6 +189,7 @@ func (w *watched[T]) load(infos []fs.FileInfo) (changed bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	w.value, w.contents = value, contents
+	w.value.Store(&value)
+	w.contents = contents
 	return true, nil
 }
