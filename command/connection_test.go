@@ -52,7 +52,7 @@ func TestEachCommandHeedsItsConnectionFlags(t *testing.T) {
 				}
 			}
 			request := d.request(t, nil, append(plain, "--"+d.secret+"=")...)
-			require.Regexp(t, `HTTP/1|PAXON\.`, request, "empty flags override variables")
+			require.Regexp(t, `HTTP/1|PAXON\.|PING`, request, "empty flags override variables")
 			require.NotContains(t, request, "decoy")
 			if d.Flag("tls") != nil {
 				const handshake = `^\x16\x03`
@@ -146,8 +146,13 @@ func (d dialer) run(
 	require.NoError(t, err)
 	require.NoError(t, c.Flag("to").Value.(pflag.SliceValue).Replace([]string{scheme + decoy}))
 	t.Setenv("PAXON_TO", scheme+decoy)
+	secret := filepath.Join(t.TempDir(), "cluster.pem")
+	content, err := secure.NewSecret()
+	require.NoError(t, err)
+	require.NoError(t, os.WriteFile(secret, content, 0o600))
 	args := map[string][]string{
-		"send": {"text", "--attempts=1"}, "backup": {"-"}, "set": {"--window=8"}, "tail": {"--no-follow"},
+		"secret": {"--rotate", secret, secret},
+		"send":   {"text", "--attempts=1"}, "backup": {"-"}, "set": {"--window=8"}, "tail": {"--no-follow"},
 		"add": {"4=" + decoy}, "replace": {"3", "4=" + decoy}, "remove": {"3"}, "lead": {"3"},
 	}[d.Name()]
 	var printed strings.Builder

@@ -5,7 +5,6 @@ package checks
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"syscall"
@@ -13,6 +12,15 @@ import (
 
 	"github.com/stretchr/testify/require"
 )
+
+// quoted returns a block of a page, from the indented line that begins with some words.
+func quoted(t *testing.T, page, begins string) string {
+	t.Helper()
+	block := regexp.MustCompile(`(?m)^ {4,}` + regexp.QuoteMeta(begins) + `.*\n( {4}.*\n)*`)
+	text := block.FindString(read(t, "../../docs/"+page))
+	require.NotEmpty(t, text, "%s has no %q", page, begins)
+	return regexp.MustCompile(`(?m)^ {4}`).ReplaceAllString(text, "")
+}
 
 // typed returns the words of a command line of a page.
 func typed(t *testing.T, page, begins string) []string {
@@ -96,24 +104,34 @@ func (m machines) keepOut(t *testing.T, config string) {
 	require.ErrorIs(t, err, syscall.ECONNREFUSED)
 }
 
-// rotate restarts a process after each step at a machine, so that the mixed files make new connections.
+// rotate begins late at machine 3. Process 1 restarts meanwhile, so that the mixed files make new
+// connections.
 func (m machines) rotate(t *testing.T) {
 	t.Helper()
-	next := m.container(t, 1).newSecret(t)
-	for n, step := range rotation(t) {
-		for id := 1; id <= 3; id++ {
-			c := m.container(t, id)
-			c.put(t, "/etc/paxon/new.pem", next)
-			sh := exec.CommandContext(t.Context(), "sh", "-ec", step)
-			sh.Dir = c.root + "/etc/paxon"
-			require.NoError(t, sh.Run(), step)
-			if id == 1 {
-				c.stop(t)
-				c.start(t)
-				m.send(t, fmt.Sprint("step ", n), 1, 2, 3)
-			}
-		}
+	next, line := m.container(t, 1).newSecret(t), typed(t, "security.md", "paxon secret --rotate")
+	ended := make(chan error, 3)
+	begin := func(c *container) {
+		c.put(t, "new.pem", next)
+		go func() {
+			_, err := c.exec(t, nil, line...)
+			ended <- err
+		}()
 	}
+	begin(m.container(t, 1))
+	begin(m.container(t, 2))
+	m.expect(t, "p1, p2: signing with", func() (string, error) {
+		return m.container(t, 3).exec(t, nil, "paxon", "status")
+	})
+	m.container(t, 1).stop(t)
+	m.container(t, 1).start(t)
+	m.send(t, "step 0", 1, 2, 3)
+	begin(m.container(t, 3))
+	for range cap(ended) {
+		require.NoError(t, <-ended)
+	}
+	m.container(t, 2).stop(t)
+	m.container(t, 2).start(t)
+	m.send(t, "step 1", 2, 1, 3)
 	require.Equal(t, next, read(t, m.container(t, 3).root+secretPath))
 	left, err := m.container(t, 9).exec(t, nil, "paxon", "tail", "--no-follow")
 	require.NotContains(t, fmt.Sprint(left, err), "step 0", "the neighbour has run all the time")

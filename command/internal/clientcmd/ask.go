@@ -8,6 +8,7 @@ import (
 
 	"paxon/client"
 	"paxon/internal/lookup"
+	"paxon/process"
 )
 
 // answer is what one process has answered, or why it has not.
@@ -15,6 +16,8 @@ type answer[T any] struct {
 	url   string
 	value T
 	err   error
+	// through is the process that has passed the answer on, or 0. The url is then empty.
+	through process.ID
 }
 
 // askAll asks all processes at the same time, and returns their answers in the same order.

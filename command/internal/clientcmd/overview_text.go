@@ -24,7 +24,7 @@ func (v *overview) text() string {
 		if v.registers {
 			figures = "REGISTERS"
 		}
-		_, _ = fmt.Fprintf(table, "PROCESS\tROLE\tSTATE\t%s\tLOG\tUPTIME\tVERSION\tSOURCE\n", figures)
+		_, _ = fmt.Fprintf(table, "PROCESS\tROLE\tSTATE\t%s\tLOG\tUPTIME\tVERSION\n", figures)
 		for _, r := range v.Processes {
 			_, _ = fmt.Fprintln(table, strings.Join(r.cells(v.registers), "\t"))
 			if r.Problem != "" {
@@ -37,6 +37,7 @@ func (v *overview) text() string {
 				age(time.Duration(c.Age*float64(time.Second))), because(c.Cause))
 		}
 	}
+	b.WriteString(v.secretsText() + v.settingsText())
 	if problems = append(problems, v.Problems...); len(problems) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(problems, "\n"))
 	}
@@ -92,9 +93,8 @@ func (r *row) cells(registers bool) []string {
 	if r.Next > 0 {
 		next, lag = fmt.Sprint(uint64(r.Next)), fmt.Sprint(uint64(r.Lag))
 	}
-	source := "seen by " + strings.Trim(fmt.Sprint(r.SeenBy), "[]")
 	if s := r.own; s != nil {
-		pending, log, source = fmt.Sprint(s.Pending), size(s.Storage.Bytes), r.URL
+		pending, log = fmt.Sprint(s.Pending), size(s.Storage.Bytes)
 		uptime = age(time.Duration(s.Uptime * float64(time.Second)))
 		if s.Registers != nil {
 			copies = fmt.Sprint(s.Registers.Copies)
@@ -104,7 +104,7 @@ func (r *row) cells(registers bool) []string {
 	if registers {
 		cells = append(cells[:3], copies)
 	}
-	return append(cells, log, uptime, cmp.Or(r.Version, none), source)
+	return append(cells, log, uptime, cmp.Or(r.Version, none))
 }
 
 // size writes bytes with a binary prefix.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
@@ -20,10 +21,12 @@ import (
 
 func statusOf(t *testing.T, urls ...string) Status {
 	t.Helper()
-	return Status{
-		Connection: connect(t, "--to="+strings.Join(urls, ",")), Format: "json",
-		Interval: time.Millisecond, Timeout: time.Minute,
-	}
+	o := Status{Format: "json", Interval: time.Millisecond, Timeout: time.Minute}
+	flags := pflag.NewFlagSet("test", pflag.ContinueOnError)
+	o.AddFlags(flags, Fallback)
+	flags.VisitAll(func(f *pflag.Flag) { t.Setenv(variable(f.Name), "") })
+	require.NoError(t, flags.Set("to", strings.Join(urls, ",")))
+	return o
 }
 
 // awaitTable waits until status shows these roles and states, and ends with this error.
@@ -34,7 +37,8 @@ func awaitTable(t *testing.T, c *nodetest.Cluster, o Status, want string) (v ove
 		err := o.Run(t.Context(), &out)
 		v = overview{}
 		require.NoError(t, json.Unmarshal([]byte(out.String()), &v))
-		require.Equal(t, v.Serves, err == nil)
+		onlyOthers := err != nil && strings.HasSuffix(err.Error(), "but another one can")
+		require.Equal(t, v.Serves, err == nil || onlyOthers)
 		var got []string
 		for _, r := range v.Processes {
 			got = append(got, r.Role+" "+r.State)
@@ -64,7 +68,7 @@ func TestAProcessWithoutHistoryHasNoLag(t *testing.T) {
 	c := nodetest.New(t, nodetest.Config{Processes: 3, Variant: "roles=pal.pal.a"})
 	c.Broadcast(1, []byte("a"))
 	o := statusOf(t, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(3)))
-	v := awaitTable(t, c, o, "leader ready, member connected, member ready: <nil>")
+	v := awaitTable(t, c, o, "leader ready, member ready, member ready: <nil>")
 	require.Positive(t, v.Processes[0].Next)
 	require.Zero(t, v.Processes[2].Next+v.Processes[2].Lag)
 }
@@ -72,9 +76,9 @@ func TestAProcessWithoutHistoryHasNoLag(t *testing.T) {
 func TestStatusFollowsACluster(t *testing.T) {
 	c := nodetest.New(t, nodetest.Config{})
 	o := statusOf(t, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(2)))
-	awaitTable(t, c, o, "leader ready, member ready, member connected: <nil>")
+	awaitTable(t, c, o, "leader ready, member ready, member ready: <nil>")
 	c.Kill(1)
-	awaitTable(t, c, o, "member unreachable, leader ready, member connected: <nil>")
+	awaitTable(t, c, o, "member unreachable, leader ready, member ready: <nil>")
 
 	probe := o
 	probe.Format, probe.Ready = "text", true
@@ -180,12 +184,12 @@ func TestTheTable(t *testing.T) {
 	require.NoError(t, v.failure())
 	require.Equal(t, `Cluster orders (paxos), epoch 4, changing to [p1 p2 p4], leader p1: serving
 
-PROCESS  ROLE       STATE        NEXT  LAG  PENDING  LOG      UPTIME  VERSION  SOURCE
-p1       leader     ready        900   0    7        1.5 GiB  1d1h    v1       http://a
-p2       member     not ready    890   10   0        0.0 KiB  1m1s    v1       http://b
-p3       member     silent       885   15   -        -        -       -        seen by p1 p2
-p4       learner    connected    100   800  -        -        -       v2       seen by p1
-p5       auxiliary  unreachable  -     -    -        -        -       -        seen by p1
+PROCESS  ROLE       STATE        NEXT  LAG  PENDING  LOG      UPTIME  VERSION
+p1       leader     ready        900   0    7        1.5 GiB  1d1h    v1
+p2       member     not ready    890   10   0        0.0 KiB  1m1s    v1
+p3       member     silent       885   15   -        -        -       -
+p4       learner    connected    100   800  -        -        -       v2
+p5       auxiliary  unreachable  -     -    -        -        -       -
 
 p1: not connected to p2: timeout
 p2: p2 is not connected to the leader p3

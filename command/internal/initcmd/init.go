@@ -1,4 +1,3 @@
-// Package initcmd is the work of "paxon init", which founds a new cluster.
 package initcmd
 
 import (
@@ -13,7 +12,6 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
-	"paxon/command/internal/kvcmd"
 	"paxon/internal/envelope"
 	"paxon/internal/report"
 	"paxon/internal/text"
@@ -33,9 +31,8 @@ const (
 
 // Init has the flags of paxon init.
 type Init struct {
-	clientcmd.Connection
-	Password, PasswordFile string
-	Timeout                time.Duration // 0 is no limit.
+	clientcmd.Ports
+	Timeout time.Duration // 0 is no limit.
 }
 
 // founder asks one process how far it is from being ready. With permit, it first gives the permission.
@@ -44,17 +41,14 @@ type founder func(ctx context.Context, permit bool) (envelope.Founding, error)
 // Run gives one founder the permission to found its cluster, and waits until that process is ready. It notes
 // each reason for waiting that lasts.
 func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, args ...any)) error {
-	if o.Timeout < 0 {
-		return cli.Usagef("--timeout %v: expected a time to wait, or 0 for no limit", o.Timeout)
-	}
-	ask, err := o.founder()
+	ctx, cancel, err := cli.WithTimeoutFlag(ctx, o.Timeout)
 	if err != nil {
 		return err
 	}
-	if o.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, fmt.Errorf("--timeout %v is over", o.Timeout))
-		defer cancel()
+	defer cancel()
+	ask, err := o.founder()
+	if err != nil {
+		return err
 	}
 	state, err := permit(ctx, ask)
 	if err != nil {
@@ -141,35 +135,17 @@ func (ask founder) inTime(ctx context.Context, permit bool) (envelope.Founding, 
 
 // founder returns the process of --to. The error is a *cli.UsageError.
 func (o Init) founder() (founder, error) {
-	addresses, files, err := o.Given()
+	clients, stores, err := o.Open()
 	if err != nil {
 		return nil, err
 	}
-	if len(addresses) > 1 {
-		return nil, cli.Usagef("%d addresses in --to or PAXON_TO: expected --to with that of one founder",
-			len(addresses))
-	}
-	if !strings.HasPrefix(addresses[0], "redis") || !strings.Contains(addresses[0], "://") {
-		return o.overHTTP()
-	}
-	if err := o.RefuseTokens(); err != nil {
+	if err := clientcmd.OnlyOne(len(clients)+len(stores), "one founder"); err != nil {
 		return nil, err
 	}
-	access := kvcmd.Access{Password: o.Password, PasswordFile: o.PasswordFile, Files: files}
-	access, address, err := access.At(addresses[0])
-	return func(ctx context.Context, permit bool) (envelope.Founding, error) {
-		return access.Founding(ctx, address, permit)
-	}, err
-}
-
-func (o Init) overHTTP() (founder, error) {
-	if o.Password != "" || o.PasswordFile != "" {
-		return nil, cli.Usagef("a password with an HTTP address: expected --token-file, or --to " +
-			"redis://HOST:PORT")
-	}
-	clients, err := o.Clients()
-	if err != nil {
-		return nil, err
+	if len(stores) > 0 {
+		return func(ctx context.Context, permit bool) (envelope.Founding, error) {
+			return stores[0].Founding(ctx, stores[0].Address, permit)
+		}, nil
 	}
 	return func(ctx context.Context, permit bool) (state envelope.Founding, err error) {
 		method := http.MethodGet

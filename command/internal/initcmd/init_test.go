@@ -31,7 +31,6 @@ func parsed(t *testing.T, args ...string) Init {
 	var o Init
 	flags := pflag.NewFlagSet("init", pflag.ContinueOnError)
 	o.AddFlags(flags, "")
-	flags.StringVar(&o.Password, "password", "", "")
 	flags.DurationVar(&o.Timeout, "timeout", 0, "")
 	require.NoError(t, flags.Parse(args))
 	return o

@@ -66,7 +66,7 @@ docs/backup.md is the manual.`,
 	}
 	f := c.Flags()
 	b.Connection.AddFlags(f, clientcmd.Fallback)
-	addPasswordFlags(f, &b.Password, &b.PasswordFile)
+	clientcmd.AddPasswordFlags(f, &b.Password, &b.PasswordFile)
 	f.StringVar(&b.Dir, "dir", "",
 		"read the `DIRECTORY` of a stopped process instead, and change nothing in it")
 	f.BoolVar(&b.Stale, "stale", false,
@@ -76,13 +76,6 @@ docs/backup.md is the manual.`,
 		"how long a process of a broadcast, or a replica, may take to catch up with a quorum")
 	f.BoolVar(&verify, "verify", false, "take no backup: read FILE, check all of it, and describe it")
 	return c
-}
-
-// addPasswordFlags adds the flags of a command whose --to may be the port of a store.
-func addPasswordFlags(f *pflag.FlagSet, password, file *string) {
-	f.StringVar(password, "password", "",
-		"`PASSWORD` of a store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
-	f.StringVar(file, "password-file", "", "`FILE` with the password of a store (or PAXON_REQUIREPASS_FILE)")
 }
 
 func newRestoreCommand(p cli.Program) *cobra.Command {

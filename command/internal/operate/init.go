@@ -38,7 +38,6 @@ Exit status: 0 once the process is ready, also if its cluster was founded before
 	}
 	f := c.Flags()
 	o.AddFlags(f, "only one")
-	addPasswordFlags(f, &o.Password, &o.PasswordFile)
 	f.DurationVar(&o.Timeout, "timeout", 0, "how long to wait until the process is ready (default no limit)")
 	return c
 }

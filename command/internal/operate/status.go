@@ -18,11 +18,12 @@ func newStatusCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "status",
 		Short: "Show all processes of a cluster in one table",
-		Long: `Ask each process of --to for its status, and show the whole cluster. For a store,
---to is the address under the key metrics of its configuration.
+		Long: `Show the whole cluster. One process in --to is enough: it asks the others over
+its links. For a store, --to is redis://HOST:PORT, or the address under the key
+metrics of its configuration.
 
-Processes do not know the addresses of each other's API. So a process that is
-not in --to, or does not answer, is shown as its peers see it:
+A process that does not answer is shown as its peers see it. So is each other
+process if the client has no credentials, or the variant is Byzantine:
 
   ready, not ready   its own answer; the reason follows the table
   connected          a process that has answered is connected to it
@@ -34,10 +35,11 @@ that is behind the highest. If a process with a state machine has answered, LAG
 also counts the instances that it has not applied. PENDING counts its messages
 in flight.
 
-The warnings of each process that has answered follow the table, such as why its
-snapshots fail. They change neither its state nor the exit status. A server with
-credentials shows only their kinds to a client without them. The token of a
-store is its password.
+Below the table follow the secrets that the processes use for their links, each
+setting that differs between them, and their warnings, such as why snapshots
+fail. None of these changes a state or the exit status. A client without
+credentials sees only the kinds of the warnings. At the key metrics of a store,
+the token is its password.
 
 With a Byzantine variant, the view, the lag and "serving" need the word of f + 1
 processes, if so many have answered. A leader that has signed two proposals for
@@ -47,6 +49,7 @@ verifies them, and marks the process as a liar. Otherwise it is only accused.
 Exit status: 0 if a process of --to is ready, so that the cluster can serve.
 It is 1 if none is ready, or if the orders of the processes differ.`,
 		Example: `  paxon status
+  paxon status --to redis://127.0.0.1:6379
 
   export PAXON_TO=http://10.0.0.1:7201,http://10.0.0.2:7201,http://10.0.0.3:7201
   paxon status --watch
@@ -61,7 +64,7 @@ It is 1 if none is ready, or if the orders of the processes differ.`,
 		RunE: func(c *cobra.Command, _ []string) error { return o.Run(c.Context(), c.OutOrStdout()) },
 	}
 	f := c.Flags()
-	o.AddFlags(f, "repeat it for each process")
+	o.AddFlags(f, "may be repeated")
 	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")
 	f.BoolVarP(&o.Watch, "watch", "w", false, "show the status again and again, until Ctrl-C")
 	f.DurationVar(&o.Interval, "interval", time.Second, "time between two rounds of --watch")
@@ -70,7 +73,7 @@ It is 1 if none is ready, or if the orders of the processes differ.`,
 	f.StringVar(&o.PublicKeys, "public-keys", "",
 		"verify evidence against liars with the keys in `FILE` (or PAXON_PUBLIC_KEYS)")
 	f.BoolVar(&o.Ready, "ready", false,
-		"ask only /readyz, which needs no credentials, and fail unless each --to is ready")
+		"ask only whether each --to is ready, and fail otherwise; over HTTP that needs no credentials")
 	return c
 }
 

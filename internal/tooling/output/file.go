@@ -40,6 +40,8 @@ type Content struct {
 	New bool
 	// Exact gives the file its Mode, whatever the umask and the older file allow.
 	Exact bool
+	// OwnerOf, unless it is nil, is a file whose owner and group this one gets.
+	OwnerOf fs.FileInfo
 }
 
 // Below returns public files of a directory, for WriteAll. Their names have slashes.
@@ -97,6 +99,11 @@ func WriteAll(contents map[string]Content) error {
 // fill writes all of a file, and finishes it.
 func (f *File) fill(c Content) error {
 	f.exclusive = c.New
+	if c.OwnerOf != nil && f.temp != "" {
+		if err := chownLike(f.file, c.OwnerOf); err != nil {
+			return f.wrong("chown", err)
+		}
+	}
 	if c.Exact && f.temp != "" {
 		if err := f.file.Chmod(c.Mode); err != nil {
 			return f.wrong("chmod", err)

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io/fs"
 	"os"
+	"syscall"
 
 	"golang.org/x/sys/unix"
 )
@@ -17,6 +18,12 @@ func duplicate(fd int, name string) (*os.File, error) {
 		return nil, err
 	}
 	return os.NewFile(uintptr(second), name), nil
+}
+
+// chownLike gives a file the owner and the group of another one.
+func chownLike(f *os.File, other fs.FileInfo) error {
+	of := other.Sys().(*syscall.Stat_t)
+	return f.Chown(int(of.Uid), int(of.Gid))
 }
 
 // syncDir makes a rename durable, if the user may read the directory and the file system has that fsync.

@@ -32,6 +32,25 @@ func clip(line string, width int) string {
 	return line + more
 }
 
+// Fold breaks the lines of a text that exceed a width, at spaces, and indents their continuations. A width of
+// 0 leaves the text as it is.
+func Fold(text string, width int) string {
+	const indent = "    "
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		used := 0
+		for word := range strings.SplitAfterSeq(line, " ") {
+			if width > 0 && used > len(indent) && used+columns(strings.TrimSpace(word)) > width {
+				b.WriteString("\n" + indent)
+				used = len(indent)
+			}
+			b.WriteString(word)
+			used += columns(word)
+		}
+	}
+	return strings.ReplaceAll(b.String(), " \n"+indent, "\n"+indent)
+}
+
 // bar has the parts of a line with a bar: its text, its percentage, its full and empty cells, and its
 // figures.
 var bar = regexp.MustCompile(`^(.*?)( +\d+% \|)(█*)( *)(\|.*?) *$`)

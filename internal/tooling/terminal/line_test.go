@@ -35,3 +35,9 @@ func TestABarYieldsBeforeItsFigures(t *testing.T) {
 		assert.Equal(t, squeezed, squeeze(line, width), width)
 	}
 }
+
+func TestFold(t *testing.T) {
+	const text = "p1  ready\n  one two three four five\n"
+	assert.Equal(t, text, Fold(text, 0))
+	assert.Equal(t, "p1  ready\n  one two\n    three\n    four\n    five\n", Fold(text, 12))
+}

@@ -1,0 +1,2 @@
+// Package initcmd is the work of "paxon init", which founds a new cluster.
+package initcmd
