@@ -32,28 +32,31 @@ func TestANewAuxiliaryIsAddedOnceItRuns(t *testing.T) {
 	})
 }
 
-// p1 and p4 decide a message, and p4 forgets it. p3 has never met p4, and the two look like a quorum.
+// p1, p2 and p4 decide a message, and p4 forgets it. p3 and p5 have never met p4, and look like a quorum with
+// it. They know only the configuration that has added p4.
 func TestAnEmptiedAuxiliaryCountsForNoQuorum(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Config{Variant: "cheap+fall+spring", Spares: 1})
+		c := nodetest.New(t, nodetest.Config{Variant: "cheap+fall+spring", Spares: 2})
 		cutBothWays(c, 3, 4)
-		c.Start(4)
-		mustEdit(t, c.Node(1), adding([]process.ID{4}, 2))
-		c.AwaitDelivered(c.Broadcast(1, []byte("p3 knows the edit")), 3)
+		cutBothWays(c, 5, 4)
+		c.Start(4, 5)
+		mustEdit(t, c.Node(1), adding([]process.ID{5}))
+		mustEdit(t, c.Node(1), adding([]process.ID{4}))
+		c.AwaitDelivered(c.Broadcast(1, []byte("all know the edit")), 3, 5)
 		<-time.After(meetingTime)
-		c.Stop(3)
+		c.Stop(3, 5)
 		acknowledged := c.Broadcast(1, []byte("acknowledged"))
-		c.Kill(1, 4)
+		c.Kill(1, 2, 4)
 		require.NoError(t, c.Files(4).RemoveAll("p4"))
 		c.Heal()
-		c.Start(3, 4)
+		c.Start(3, 4, 5)
 
 		ctx, cancel := context.WithTimeout(t.Context(), meetingTime)
 		defer cancel()
 		_, err := c.Node(3).Broadcast(ctx, []byte("astray"))
 		require.Error(t, err)
 		require.ErrorContains(t, c.AwaitEnd(4), "directory")
-		c.Start(1)
+		c.Start(1, 2)
 		c.AwaitDelivered(acknowledged, 3)
 		require.Equal(t, "acknowledged", payloadsOf(t, c.Node(3), acknowledged)[acknowledged])
 	})
