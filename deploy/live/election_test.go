@@ -16,7 +16,7 @@ import (
 const (
 	// openValues is how many long messages an election finds at least. Together they stay below a checkpoint.
 	openValues = 4
-	// electionChanges is about how many writes and flushes lead from the first amendment to the election's end.
+	// electionChanges is about how many writes and flushes follow the first amendment of an election.
 	electionChanges = 20
 )
 
