@@ -92,3 +92,50 @@ func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
 	require.ErrorContains(t, err, `the sorted set "index" has 840`)
 	require.NoDirExists(t, config.Dir)
 }
+
+// lose takes a backup of a store of one process, and lets it go on. It returns the store that is restored
+// from that backup.
+func lose(t *testing.T, p *host.Process, engine string, meanwhile func()) (*host.Process, *redis.Client) {
+	t.Helper()
+	var file bytes.Buffer
+	s, err := p.Backup(t.Context(), &file)
+	require.NoError(t, err)
+	meanwhile()
+	require.NoError(t, p.Close())
+	config := founders(t, s.Name("new"), engine, 1)[0]
+	_, err = host.Restore(t.Context(), config, &file)
+	require.NoError(t, err)
+	p, err = host.Open(config) // The floors must outlast the record of the founding.
+	require.NoError(t, err)
+	require.NoError(t, p.Close())
+	return serve(t, config)
+}
+
+// Each store is restored from the one before. The second and the third are empty at their backups.
+func TestARestoreRepeatsNoVersion(t *testing.T) {
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine} {
+		t.Run(engine, func(t *testing.T) {
+			t.Parallel()
+			p, c := serve(t, founders(t, "old", engine, 1)[0])
+			ctx, newest := t.Context(), int64(0)
+			set := func(key string) int64 {
+				require.NoError(t, c.Set(ctx, key, "v", 0).Err())
+				return c.Do(ctx, "PAXON.GET", key).Val().([]any)[0].(int64)
+			}
+			set("kept")
+			for range 3 {
+				p, c = lose(t, p, engine, func() {
+					for range 5 {
+						newest = max(newest, set("kept"), set("new"))
+					}
+				})
+				require.Eventually(t, func() bool { // The placeholder of an empty backup expires.
+					return c.DBSize(ctx).Val() == c.Exists(ctx, "kept").Val()
+				}, time.Minute, time.Millisecond)
+				require.Greater(t, set("new"), newest)
+				require.Greater(t, set("kept"), newest)
+				require.NoError(t, c.FlushAll(ctx).Err())
+			}
+		})
+	}
+}
