@@ -40,8 +40,9 @@ const (
 // comeback follows a process from its return until it has caught up. The leader rests for it while three
 // conditions hold. Each compares the bytes that the process delivers with those that are decided meanwhile.
 //
-//   - It is fast enough. It delivers three bytes for four, which become five for four with the rests. A
-//     follower on a thin line does not, nor does one whose disk is slow or hangs.
+//   - It is fast enough. With the rests, it delivers five bytes for four. A follower on a thin line does not,
+//     nor does one whose disk is slow or hangs. One byte for three without rests earns a try, because TCP
+//     shares a full link unevenly. After a failed try, the next one takes long to earn.
 //   - It needs the rests. It delivers fewer than five bytes for two.
 //   - It is not overdue. At five for four, it has caught up once four times its greatest lag is decided. A
 //     distant follower may never seem to have caught up, because its heartbeats are out of date.
@@ -66,15 +67,22 @@ func (c *comeback) helped() bool {
 	return c.speed > 0 && c.need > 0 && c.throttled < 4*c.greatestLag
 }
 
-// count takes the bytes between two heartbeats. Update is the length of an UPDATE. The process may fall short
-// by so much before it needs rests, because it delivers nothing while one arrives.
+// count takes the bytes between two heartbeats. Update is the length of an UPDATE. The process delivers
+// nothing while one arrives, so both sums allow for that.
 func (c *comeback) count(delivered, decided, update int64, withRests bool) {
-	due := decided * 3 / 4
+	due := decided / 3
 	if withRests {
 		due = decided * 5 / 4
 		c.throttled += decided
 	}
-	c.speed = min(max(c.speed+delivered-due, -lumpBytes), lumpBytes)
+	speed := c.speed + delivered - due
+	switch {
+	case c.speed <= 0 && speed > 0: // A try begins.
+		speed += 2 * update
+	case withRests && speed <= 0: // It has failed.
+		speed = -lumpBytes
+	}
+	c.speed = min(max(speed, -lumpBytes), lumpBytes)
 	c.need = min(max(c.need+decided*5/2-delivered, -update), lumpBytes)
 }
 

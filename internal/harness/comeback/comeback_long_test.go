@@ -27,7 +27,9 @@ func fullDisks(variant string) setting {
 }
 
 // bySnapshot has so long a snapshot that the leader drops further history while the follower fetches it.
-func bySnapshot() setting { return setting{variant: catalog.Default, link: fullLink, snapshot: 16 << 20} }
+func bySnapshot() setting {
+	return setting{variant: catalog.Default, link: fullLink, snapshot: 16 << 20}
+}
 
 // downtime is how long the follower is away. With full disks, it must miss more than it can take at once.
 func (s setting) downtime() time.Duration {
@@ -127,13 +129,15 @@ func TestCU2ASlightlyThinnerLineSetsNoPace(t *testing.T) {
 	})
 }
 
+// To the leader, a hung disk first looks like a busy one, whose next lump of deliveries is still to come. So
+// the rests go on for about one lump, and cost the clients no more than any others.
 func TestCU2AHungDiskSetsNoPace(t *testing.T) {
 	fullDisks(catalog.Default).play(t, func(c *scene) {
 		c.restart(c.setting.downtime())
 		require.Less(c.t, c.rate(func() { c.pass(5 * time.Second) }), 0.8*c.usual, "the leader rests")
 		c.StallDisk(late)
 		defer c.ResumeDisk(late)
-		c.pass(4 * time.Second)
+		require.Greater(c.t, c.rate(func() { c.pass(15 * time.Second) }), c.usual/2, "CU2 Own pace")
 		c.requireOwnPace(c.usual)
 	})
 }
