@@ -82,7 +82,8 @@ func (l *Local) shareMemory(variant seasons.Variant) (string, error) {
 	for id := range l.config.Processes {
 		c.Peers[process.ID(id+1)] = ""
 	}
-	if exists(l.path(1, "")) {
+	if dir := l.path(1, ""); exists(dir) {
+		c.Dir = dir
 		return c.Memory, c.CheckMemory()
 	}
 	_, err := c.FormatMemory(1, 0)

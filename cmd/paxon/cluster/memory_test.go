@@ -8,6 +8,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/seasons/catalog"
 )
 
 func TestKeptSegmentsAreNotPlacedElsewhere(t *testing.T) {
@@ -27,4 +30,20 @@ func TestKeptSegmentsAreNotPlacedElsewhere(t *testing.T) {
 	require.NoError(t, os.Mkdir(filepath.Join(inside, memoryName), 0o700))
 	_, err := PlaceMemory(inside, parent)
 	require.ErrorAs(t, err, new(*DirError))
+}
+
+func TestAClusterContinuesOnTheSegmentsThatItHasUsed(t *testing.T) {
+	dir := t.TempDir()
+	variant, err := catalog.ByName("grant")
+	require.NoError(t, err)
+	for range 2 {
+		l, err := NewLocal("paxon", dir, variant, 1)
+		require.NoError(t, err)
+		config, err := node.ReadConfig(l.path(1, ".yaml"))
+		require.NoError(t, err)
+		config.Log = "error"
+		n, err := node.Open(config)
+		require.NoError(t, err)
+		require.NoError(t, n.Close())
+	}
 }
