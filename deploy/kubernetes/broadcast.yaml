@@ -5,6 +5,10 @@
 #   (umask 077; openssl rand -hex 32 > token)
 #   kubectl create secret generic paxon --from-file cluster.pem --from-file token
 #   kubectl apply --filename broadcast.yaml
+#
+# If the cluster is new, found it once its pods are running:
+#
+#   kubectl exec paxon-1 -- paxon init
 apiVersion: v1
 kind: ConfigMap
 metadata:

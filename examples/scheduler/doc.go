@@ -15,7 +15,8 @@
 //	curl 127.0.0.1:7443/tasks
 //
 // Each process has one port: for its peers, its clients and its operator. Beyond loopback, that port needs
-// -secret and -token-file, or -trusted-network: see docs/security.md. The data are in out/scheduler.
+// -secret and -token-file, or -trusted-network: see docs/security.md. A new founder then waits until you run
+// "paxon init --to http://ADDRESS" once. The data are in out/scheduler.
 //
 //	go run ./cmd/paxon members list --to http://127.0.0.1:7442
 //
