@@ -53,6 +53,7 @@ func (s *server) stand() {
 		return
 	}
 	s.enter(s.Term+1, s.self)
+	s.standsIn = s.refused
 	s.votes, s.silence, s.refused = map[process.ID]bool{}, 0, false
 	for _, p := range s.out.Net.All() {
 		if p == s.self {
@@ -72,7 +73,8 @@ func (s *server) onRequestVote(from process.ID, m RequestVote) {
 		s.giveWay()
 		s.save()
 	case s.leads() || s.leader != 0: // This term needs no other candidate.
-	case !s.trusted && s.beats(from, m):
+	case s.standsIn && s.beats(from, m):
+		s.refused = true
 		s.stand()
 	case !upToDate && (chosen == from || chosen == 0):
 		// Ω's choice needs a leader that sends it the log. It may learn of the choice before this process.

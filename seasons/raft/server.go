@@ -23,6 +23,7 @@ type server struct {
 
 	trusted   bool // Ω trusts this process.
 	refused   bool // It has refused a candidate for its log, and has seen no better one since.
+	standsIn  bool // That was the reason of its last candidacy.
 	silence   int  // The ticks of the election time-out that have passed.
 	doublings int  // Of the time-out.
 
