@@ -7,6 +7,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/process"
+	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/raft"
@@ -33,16 +34,23 @@ func raftWith(t *testing.T, change func(h *seasons.Host, net *raftNet)) seasons.
 
 func unchanged(*seasons.Host, *raftNet) {}
 
-// carelessVoter is a store that leaves it to put how a rival's term is stored. The first leader has term 1.
+// carelessVoter is a store that leaves it to put how a rival's term is stored. It stores each compaction.
+// Without that, a restart would also lose the log, and the old leader could not count on this voter.
 type carelessVoter struct {
 	process.Store
 	self process.ID
+	base *register.Instance // That of the last state.
 	put  func(store func(done func()), done func())
 }
 
 func (s carelessVoter) Put(space process.Space, key uint64, r process.Record, done func()) {
 	store := func(done func()) { s.Store.Put(space, key, r, done) }
-	if state, _ := r.(raft.State); state.Voted == s.self || state.Term < 2 {
+	state, isState := r.(raft.State)
+	compacts := isState && state.Base != *s.base
+	if compacts {
+		*s.base = state.Base
+	}
+	if compacts || state.Voted == s.self || state.Term < 2 {
 		store(done)
 		return
 	}
@@ -51,15 +59,17 @@ func (s carelessVoter) Put(space process.Space, key uint64, r process.Record, do
 
 // neverStores keeps a rival's term only in memory.
 func neverStores(h *seasons.Host, net *raftNet) {
-	h.Store = carelessVoter{h.Store, (*net).Self(), func(_ func(func()), done func()) { done() }}
+	put := func(_ func(func()), done func()) { done() }
+	h.Store = carelessVoter{h.Store, (*net).Self(), new(register.Instance), put}
 }
 
 // answersEarly stores it, but does not wait for the disk.
 func answersEarly(h *seasons.Host, net *raftNet) {
-	h.Store = carelessVoter{h.Store, (*net).Self(), func(store func(func()), done func()) {
+	put := func(store func(func()), done func()) {
 		store(func() {})
 		done()
-	}}
+	}
+	h.Store = carelessVoter{h.Store, (*net).Self(), new(register.Instance), put}
 }
 
 // reticent drops each refusal that names an index. So a follower tells its term only when it is asked.
