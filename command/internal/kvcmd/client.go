@@ -36,6 +36,7 @@ type client struct {
 
 // do sends a command. It connects first, unless the last connection still works.
 func (c *client) do(ctx context.Context, command string, args ...any) (_ any, err error) {
+	defer func() { err = late(ctx, err) }()
 	if c.conn == nil || c.conn.Err() != nil {
 		if c.conn, err = c.connect(ctx); err != nil {
 			return nil, err
@@ -48,6 +49,17 @@ func (c *client) do(ctx context.Context, command string, args ...any) (_ any, er
 		return nil, err
 	}
 	return redis.DoContext(c.conn, ctx, command, args...)
+}
+
+// late returns the error of ctx in place of a socket's time-out, if the deadline of ctx has passed. Package
+// redis gives the socket that deadline, so either may notice it first.
+func late(ctx context.Context, err error) error {
+	deadline, limited := ctx.Deadline()
+	if !limited || time.Now().Before(deadline) || !errors.Is(err, os.ErrDeadlineExceeded) {
+		return err
+	}
+	<-ctx.Done()
+	return ctx.Err()
 }
 
 // connect returns a connection that is ready for a command. The handshake of package redis ignores ctx, so
