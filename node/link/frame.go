@@ -8,13 +8,14 @@ import (
 	"math"
 	"sync/atomic"
 
+	"paxon/internal/sending"
 	"paxon/retransmit"
 	"paxon/wire"
 )
 
 const (
 	// frameHeader is the length that precedes a packet, in bytes.
-	frameHeader = 4
+	frameHeader = sending.FrameHeader
 	// minFrame is the least number of bytes of a frame: that of an empty packet.
 	minFrame = frameHeader + 7
 	// readBuffer is the size of a reader's buffer until a frame needs a larger one.

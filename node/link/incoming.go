@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"time"
 
+	"paxon/internal/sending"
 	"paxon/process"
 )
 
@@ -266,7 +267,7 @@ func (l *Links) read(conn net.Conn, from process.ID) error {
 	r.unknown, r.byzantine = &counters.unknown, l.config.Wary
 	var told time.Time // Of the packet that is incomplete.
 	r.waits = func() {
-		if l.config.Arriving != nil && time.Since(told) >= time.Millisecond {
+		if l.config.Arriving != nil && time.Since(told) >= sending.ArrivingEvery {
 			told = time.Now()
 			l.config.Arriving(from)
 		}

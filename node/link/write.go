@@ -10,15 +10,15 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/sending"
 	"paxon/retransmit"
 )
 
 // writeAtOnce is the most bytes that one call of the writer goroutine writes.
 const writeAtOnce = 1 << 20
 
-// flushBytes is how many queued bytes go out without a Flush, so that the peer reads them while the event
-// loop makes the next ones.
-const flushBytes = 128 << 10
+// flushBytes is how many queued bytes go out without a Flush.
+const flushBytes = sending.FlushBytes
 
 // encryptInline is the most bytes that the event loop encrypts for one write, which takes some 20 µs. The
 // writer goroutine encrypts more, encryptAtOnce at a time.

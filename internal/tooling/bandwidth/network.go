@@ -14,6 +14,9 @@ const (
 	early = 50 * time.Microsecond
 )
 
+// Piece is the most bytes that a connection passes in one turn on a link of this rate.
+func (r Rate) Piece() int { return max(leastPiece, int(r.Bytes()*turn.Seconds())) }
+
 // Network has the links of processes, which it knows by any numbers. A process has no limit until Limit gives
 // it one. The methods are safe for concurrent use.
 type Network struct {
@@ -49,7 +52,7 @@ func (n *Network) Limit(process int, up, down Rate) {
 	for _, h := range n.hosts {
 		for _, rate := range []Rate{h.up.rate, h.down.rate} {
 			if rate > 0 {
-				n.piece = min(n.piece, max(leastPiece, int(rate.Bytes()*turn.Seconds())))
+				n.piece = min(n.piece, rate.Piece())
 			}
 		}
 	}
