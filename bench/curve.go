@@ -40,25 +40,28 @@ func RunCurves(ctx context.Context, config Config, c Curve) (Report, error) {
 		bases := slices.Clone(r.settings)
 		r.settings = nil
 		if len(c.Rates) > 0 {
-			for _, s := range bases {
-				for _, rate := range c.Rates {
-					s.Rate = rate
-					r.add(s)
-				}
+			for _, s := range c.product(bases) {
+				r.add(s)
 			}
 			return r.measure(ctx, 0)
 		}
-		climbs := make([]climb, len(bases))
-		for i, s := range bases {
-			climbs[i] = climb{base: s, next: FirstRate}
-		}
-		if err := r.climb(ctx, climbs); err != nil {
+		if err := climbAll(bases, func(s Setting) ([]Repetition, error) {
+			at := r.add(s)
+			r.progress(at, 0, s)
+			err := r.once(ctx, 0, at)
+			return r.points[at], err
+		}); err != nil {
 			return err
 		}
 		return r.measure(ctx, 1) // The first round is done.
 	})
-	sortByRate(report.Points)
+	sortByRate(report.Points, func(p Point) Setting { return p.Setting })
 	return report, err
+}
+
+// product gives each setting once for each of the Rates.
+func (c Curve) product(bases []Setting) []Setting {
+	return product(bases, c.Rates, func(s *Setting, rate float64) { s.Rate = rate })
 }
 
 // climb is the search for the end of one curve.
@@ -69,8 +72,12 @@ type climb struct {
 	first float64 // The p99 of the first rate.
 }
 
-// climb measures the first round of all curves, in turn.
-func (r *run) climb(ctx context.Context, climbs []climb) error {
+// climbAll finds the rates of all curves, in turn. Measure returns one repetition, or none after a failure.
+func climbAll(bases []Setting, measure func(Setting) ([]Repetition, error)) error {
+	climbs := make([]climb, len(bases))
+	for i, s := range bases {
+		climbs[i] = climb{base: s, next: FirstRate}
+	}
 	for left := true; left; {
 		left = false
 		for i := range climbs {
@@ -81,14 +88,13 @@ func (r *run) climb(ctx context.Context, climbs []climb) error {
 			left = true
 			s := c.base
 			s.Rate = c.next
-			at := r.add(s)
-			r.progress(len(r.settings)-1, 0, s)
-			if err := r.once(ctx, 0, at); err != nil {
+			got, err := measure(s)
+			if err != nil {
 				return err
 			}
-			if c.next = 0; len(r.points[at]) > 0 { // A failure ends the curve.
+			if c.next = 0; len(got) > 0 { // A failure ends the curve.
 				c.next = s.Rate
-				c.goOn(r.points[at][0])
+				c.goOn(got[0])
 			}
 		}
 	}
@@ -99,7 +105,7 @@ func (r *run) climb(ctx context.Context, climbs []climb) error {
 			if s.Rate = c.good * factor; s.Rate == 0 || s.Rate > MaxRate {
 				continue
 			}
-			if err := r.once(ctx, 0, r.add(s)); err != nil {
+			if _, err := measure(s); err != nil {
 				return err
 			}
 		}
@@ -134,10 +140,11 @@ func (r *run) add(s Setting) int {
 }
 
 // sortByRate puts the points of each curve into the order of their rates. The curves keep their order.
-func sortByRate(points []Point) {
-	curve := func(p Point) Setting {
-		p.Rate = 0
-		return p.Setting
+func sortByRate[P any](points []P, setting func(P) Setting) {
+	curve := func(p P) Setting {
+		s := setting(p)
+		s.Rate = 0
+		return s
 	}
 	order := map[Setting]int{}
 	for _, p := range points {
@@ -145,7 +152,8 @@ func sortByRate(points []Point) {
 			order[curve(p)] = len(order)
 		}
 	}
-	slices.SortFunc(points, func(a, b Point) int {
-		return cmp.Or(cmp.Compare(order[curve(a)], order[curve(b)]), cmp.Compare(a.Rate, b.Rate))
+	slices.SortFunc(points, func(a, b P) int {
+		return cmp.Or(cmp.Compare(order[curve(a)], order[curve(b)]),
+			cmp.Compare(setting(a).Rate, setting(b).Rate))
 	})
 }

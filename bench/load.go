@@ -2,7 +2,6 @@ package bench
 
 import (
 	"context"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -79,10 +78,7 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 	l.timeline.plain, l.callers = s.Fault != "", s.Callers
 	if l.size = s.Size; s.Rate > 0 {
 		l.unmade = openRoom(s.Size)
-		l.pace = evenPace(s.Rate, index, of)
-		if s.Poisson {
-			l.pace = poissonPace(s.Rate/float64(of), rand.New(rand.NewPCG(seed, uint64(index))))
-		}
+		l.pace = s.pace(index, of, seed)
 		l.lateness = NewHistogram()
 	}
 	l.room = make([]*Message, s.Outstanding)

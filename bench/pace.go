@@ -16,6 +16,14 @@ type pace struct {
 	random          *rand.Rand // Nil for an even pace.
 }
 
+// pace is that of the index-th of so many broadcasters. The seed is for random times.
+func (s Setting) pace(index, of int, seed uint64) *pace {
+	if s.Poisson {
+		return poissonPace(s.Rate/float64(of), rand.New(rand.NewPCG(seed, uint64(index))))
+	}
+	return evenPace(s.Rate, index, of)
+}
+
 // evenPace spreads a rate over so many broadcasters, the index-th of which is shifted so that they take
 // turns.
 func evenPace(rate float64, index, of int) *pace {
@@ -33,15 +41,16 @@ func poissonPace(rate float64, random *rand.Rand) *pace {
 	return p
 }
 
-// advance goes on to the next message.
+// advance goes on to the next message. The conversions keep a processor that multiplies and adds in one step
+// from a result of its own.
 func (p *pace) advance() {
 	p.count++
 	if p.random != nil {
-		p.first += p.random.ExpFloat64() * p.interval
+		p.first += float64(p.random.ExpFloat64() * p.interval)
 		p.next = time.Duration(p.first)
 		return
 	}
-	p.next = time.Duration(p.first + float64(p.count)*p.interval)
+	p.next = time.Duration(p.first + float64(float64(p.count)*p.interval))
 }
 
 // maxPause bounds a pause, so that a load hears of its end.

@@ -120,8 +120,8 @@ func tailLatency() figure {
 	}
 }
 
-// sentence says under which conditions all points were measured.
-func (r Report) sentence() string {
+// shared says what all points have in common.
+func (r Report) shared() string {
 	_, constant := r.dimensions()
 	var shared []string
 	for _, d := range constant {
@@ -139,18 +139,22 @@ func (r Report) sentence() string {
 		}
 		shared = append(shared, load)
 	}
-	c := r.Conditions
-	if delays := c.delays(); delays != "" {
+	if delays := r.Conditions.delays(); delays != "" {
 		shared = append(shared, delays)
 	}
-	measured := "one measurement"
+	return strings.Join(shared, ", ")
+}
+
+// sentence says under which conditions all points were measured.
+func (r Report) sentence() string {
+	c, measured := r.Conditions, "one measurement"
 	if c.Repeat > 1 {
 		measured = fmt.Sprintf("median and range of %d measurements", c.Repeat)
 	}
 	if c.Missing > 0 {
 		measured += fmt.Sprintf(", of which %d are missing in all", c.Missing)
 	}
-	return strings.Join(shared, ", ") + "; " + measured + "; " + r.captionEnd()
+	return r.shared() + "; " + measured + "; " + r.captionEnd()
 }
 
 // oneLoad says whether all points have the same load.

@@ -143,7 +143,7 @@ func parseRequest(line []byte, of *catalog.Catalog) (request, error) {
 	if r.Open == nil {
 		return r, fmt.Errorf("request %q without nodes: expected some to open", r.Do)
 	}
-	if err := r.Open.Setting.check(of); err != nil {
+	if err := r.Open.Setting.check(of, MaxProcesses); err != nil {
 		return r, err
 	}
 	n := r.Open.Setting.Processes

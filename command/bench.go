@@ -52,6 +52,11 @@ changes of leader.
 After each measurement, all processes must have delivered the same messages in
 the same order, each once.
 
+--simulated predicts the points for a cluster that you do not own. The real parts
+run in virtual time, and each process has a machine of its own. The table names
+the bottleneck. Trust the rows that --bandwidth or --rtt limits. The others say
+that they follow from the assumed costs, which --costs changes.
+
 --kill with a list of faults measures how long a client at a follower waits when
 the leader stops, is killed, freezes, is cut off or limps, during a rolling
 restart, when all processes pause, in a crash loop, and with a lost majority.
@@ -81,6 +86,10 @@ const benchExamples = `  paxon bench --quick
 
   # Full links, beside etcd/raft.
   paxon bench --bandwidth 100Mbit --size 4096 --outstanding 64 --processes 3,5 --peer etcd-raft
+
+  # Up to 99 machines, simulated.
+  paxon bench --simulated --variant fall+spring,chain+fall+spring --processes 5,25,99 \
+    --bandwidth 100Mbit --size 4096 --outstanding 64 --fsync off
 
   # How long a client waits when the leader fails, beside three Raft libraries.
   paxon bench --kill all --peer all --plots plots
@@ -118,14 +127,15 @@ func newBenchCommand(p cli.Program) *cobra.Command {
 	addStudyFlags(c.Flags(), &o)
 	addCheckFlags(c.Flags(), &o)
 	addRoundTripFlags(c.Flags(), &o)
+	addSimulatedFlags(c.Flags(), &o)
 	return c
 }
 
 func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	d := &o.Dimensions
 	f.IntSliceVarP(&d.Processes, "processes", "n", []int{3},
-		fmt.Sprintf("numbers of processes, 1 to %d: a `LIST`; more than 3 if a Byzantine variant needs them",
-			bench.MaxProcesses))
+		fmt.Sprintf("numbers of processes, 1 to %d, or to %d with --simulated: a `LIST`; "+
+			"more than 3 if a Byzantine variant needs them", bench.MaxProcesses, bench.MaxSimulated))
 	f.StringSliceVar(&d.Variants, "variant", []string{catalog.Default},
 		"variants of the algorithm: a `LIST`, or all, which leaves out the Paxos family; see paxon variants")
 	f.StringSliceVar(&o.Storages, "storage", nil, "how Paxon keeps its log: a `LIST` of defaults and tuned, "+
@@ -166,6 +176,13 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Plots, "plots", "", "draw pictures, as SVG, PNG and PDF, "+
 		"into the existing directory `DIR`, and write their values as CSV")
 	f.StringVar(&o.Bench.Profiles, "profiles", "", "write CPU profiles into the existing directory `DIR`")
+}
+
+func addSimulatedFlags(f *pflag.FlagSet, o *benchcmd.Options) {
+	f.BoolVar(&o.Simulated, "simulated", false,
+		"predict the points in virtual time, on a machine for each process, instead of measuring them")
+	f.StringVar(&o.Costs, "costs", "", "with --simulated: a YAML `FILE` with the costs of the machines, "+
+		"such as fsync: 2ms; the output lists all keys with their defaults")
 }
 
 func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {

@@ -36,6 +36,7 @@ type Options struct {
 	StudyOptions
 	CheckOptions
 	RoundTripOptions
+	SimulatedOptions
 	// Given names the flags that the command line has, in alphabetical order.
 	Given []string
 }
@@ -50,11 +51,16 @@ func (o *Options) extendsWarmUp() bool { return !o.given("warm-up") && !o.Quick 
 
 // Run measures what the flags ask for.
 func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
+	if err := o.checkSimulated(); err != nil {
+		return err
+	}
 	if err := errors.Join(o.planCheck(), o.planPictures(), o.planResume()); err != nil {
 		return err
 	}
 	o.warn(notes)
 	switch {
+	case o.Simulated:
+		return o.runSimulated(ctx, out, notes)
 	case o.given("table") && o.checks():
 		return o.checkTables(ctx, out)
 	case o.given("table"):
@@ -102,7 +108,7 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 	}
 	o.addFaults()
 	o.Bench.ExtendWarmUp = o.extendsWarmUp()
-	if err := o.Bench.Check(); err != nil {
+	if err := o.checkPoints(); err != nil {
 		return cli.Usagef("--%w", err)
 	}
 	if o.Quick {
@@ -117,11 +123,11 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 // leaves those points out.
 func (o *Options) checkNumbers(all bool, notes io.Writer) error {
 	for _, n := range slices.Compact(slices.Sorted(slices.Values(o.Dimensions.Processes))) {
-		if n < 1 || n > bench.MaxProcesses {
+		if n < 1 || n > o.mostProcesses() {
 			continue // Config.Check refuses it.
 		}
 		if all {
-			accepting := o.Program.AcceptingOf(o.Program.Catalog.Variants(), notes, n, bench.MaxProcesses)
+			accepting := o.Program.AcceptingOf(o.Program.Catalog.Variants(), notes, n, o.mostProcesses())
 			o.Bench.Settings = slices.DeleteFunc(o.Bench.Settings, func(s bench.Setting) bool {
 				return s.Processes == n && !slices.ContainsFunc(accepting, func(e catalog.Entry) bool {
 					return e.Name == s.Variant
@@ -134,7 +140,7 @@ func (o *Options) checkNumbers(all bool, notes io.Writer) error {
 			if err != nil {
 				continue // As above.
 			}
-			if err := cli.CheckNumber(v, n, bench.MaxProcesses); err != nil {
+			if err := cli.CheckNumber(v, n, o.mostProcesses()); err != nil {
 				return err
 			}
 		}

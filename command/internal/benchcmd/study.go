@@ -113,7 +113,7 @@ func (o *Options) planDelays() error {
 		}
 	}
 	for _, n := range o.Dimensions.Processes {
-		if n > len(places) {
+		if n > len(places) && !o.Simulated {
 			return cli.Usagef("--processes %d: expected at most the %d places in %s", n, len(places), o.RTT)
 		}
 	}
@@ -121,6 +121,11 @@ func (o *Options) planDelays() error {
 		return err
 	}
 	o.Bench.RoundTrip = o.RoundTrips.RoundTrip
+	if o.Simulated { // Further processes go round the places again.
+		o.Bench.RoundTrip = func(a, b int) time.Duration {
+			return o.RoundTrips.RoundTrip(a%len(places), b%len(places))
+		}
+	}
 	if !o.given("warm-up") {
 		o.Bench.WarmUp = max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest())
 	}

@@ -1,0 +1,192 @@
+package model
+
+import (
+	"time"
+
+	"paxon/internal/sending"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/sim"
+	"paxon/tob"
+)
+
+// machine is one process with its processor, its links and its disk. It is the network and the clock of its
+// parts, and their actor in the world.
+type machine struct {
+	cluster *Cluster
+	costs   *Costs
+	world   *sim.World
+	id      process.ID
+	parts   *seasons.Process
+	used    Usage
+
+	processor, uplink, downlink, disk device
+
+	// The event loop.
+	mail     []func()
+	running  bool          // An iteration runs or is about to.
+	spent    time.Duration // What the iteration has cost so far.
+	received int           // Packets in the iteration.
+	own      []retransmit.Packet
+	load     *sender // Nil without one.
+
+	// The links.
+	streams   []*stream // By receiver.
+	unflushed []*stream
+	delays    *sending.Delays
+	delaying  bool // A timer will flush all streams.
+
+	store store
+	row   row
+}
+
+func newMachine(c *Cluster, id process.ID) *machine {
+	m := &machine{cluster: c, costs: &c.config.Costs, world: c.world, id: id, delays: sending.NewDelays()}
+	m.store = store{machine: m, records: map[process.Space]map[uint64]process.Record{}}
+	m.row.machine = m
+	return m
+}
+
+// build makes the parts. The world gives them randomness, keys and shared disks.
+func (m *machine) build(h *sim.Host) sim.Actor {
+	c, offer := m.cluster, h.Offer()
+	offer.Net, offer.Clock, offer.Store, offer.History = m, m, &m.store, history{h.History, m}
+	offer.Signer, offer.Rows, offer.Deliver = signer{offer.Signer, m}, &m.row, m.deliver
+	offer.Healthy, offer.Suspects = nil, nil
+	offer.LeaderChanged = func() { c.changes++ }
+	offer.Ordered = func(process.ID) bool { return true }
+	m.parts = c.config.Variant.Build(offer, c.config.Options)
+	return m
+}
+
+// Start implements sim.Actor.
+func (m *machine) Start() { m.post(m.parts.Start) }
+
+// Receive implements sim.Actor. No packet takes the links of the world.
+func (*machine) Receive(process.ID, retransmit.Packet) {}
+
+// Turn implements sim.Actor. The world calls it when a shared disk or the history has answered.
+func (m *machine) Turn() { m.post(func() {}) }
+
+// Now implements process.Monotonic.
+func (m *machine) Now() time.Duration { return m.world.Now() }
+
+// After implements process.Clock.
+func (m *machine) After(d time.Duration, fire func()) (cancel func()) {
+	m.world.At(d, func() {
+		if fire == nil {
+			return
+		}
+		m.post(func() {
+			if fire != nil {
+				fire()
+			}
+		})
+	})
+	return func() { fire = nil }
+}
+
+// charge adds a cost to the iteration.
+func (m *machine) charge(cost time.Duration) { m.spent += m.cluster.vary(cost) }
+
+// post has a call run in the next iteration.
+func (m *machine) post(call func()) {
+	m.mail = append(m.mail, call)
+	if !m.running {
+		m.running = true
+		m.work(m.cluster.vary(m.costs.Wake), m.iterate)
+	}
+}
+
+// work occupies the processor.
+func (m *machine) work(takes time.Duration, then func()) {
+	m.processor.book(m.Now(), takes)
+	m.world.At(takes, then)
+}
+
+// iterate runs an iteration of the event loop.
+func (m *machine) iterate() {
+	mail := m.mail
+	m.mail, m.received = nil, 0
+	for _, call := range mail {
+		call()
+	}
+	m.launch()
+	for m.store.write() {
+		m.launch()
+	}
+	m.work(max(m.spent, time.Nanosecond), m.end) // Time passes even if all is free.
+	m.spent = 0
+}
+
+func (m *machine) end() {
+	if m.load != nil {
+		m.load.tell()
+	}
+	if m.running = len(m.mail) > 0; m.running {
+		m.iterate()
+	}
+}
+
+// launch evaluates the guards, handles what the process has sent to itself, and writes what it has sent to
+// others.
+func (m *machine) launch() {
+	for m.parts.Turn(); len(m.own) > 0; m.parts.Turn() {
+		for i := 0; i < len(m.own); i++ { //nolint:modernize // The handlers append to it.
+			m.parts.Receive(m.id, m.own[i])
+		}
+		m.own = m.own[:0]
+	}
+	for _, s := range m.unflushed {
+		s.unflushed = false
+		s.flush()
+	}
+	m.unflushed = m.unflushed[:0]
+}
+
+// receive handles a packet of another process. The guards are evaluated after each window of packets.
+func (m *machine) receive(from process.ID, p retransmit.Packet) {
+	if window := int(m.cluster.config.Options.Limits.Window); m.received > 0 && m.received%window == 0 {
+		m.parts.Turn()
+	}
+	m.received++
+	m.used.PacketsReceived++
+	m.charge(m.costs.Packet)
+	m.delays.Heard(from, p.Body)
+	m.parts.Receive(from, p)
+}
+
+func (m *machine) deliver(l register.Instance, batch register.Value) {
+	const messagesInEffort = 64
+	messages := 0
+	for s := tob.Scan(batch); s.Next(); {
+		messages++
+	}
+	m.cluster.effort += uint64(messages / messagesInEffort)
+	m.cluster.compare(m.id, l, batch)
+	m.charge(m.costs.Instance + time.Duration(messages)*m.costs.Deliver +
+		forBytes(m.costs.DeliverMB, len(batch)))
+}
+
+// signer gives the cheap signatures of the world the cost and the length of real ones.
+type signer struct {
+	cheap   process.Signer
+	machine *machine
+}
+
+// padding fills the 8 bytes of a simulated signature up to the 64 of Ed25519.
+const padding = 56
+
+// Sign implements process.Signer.
+func (s signer) Sign(statement []byte) process.Signature {
+	s.machine.charge(s.machine.costs.Sign)
+	return append(s.cheap.Sign(statement), make([]byte, padding)...)
+}
+
+// Check implements process.Signer.
+func (s signer) Check(key process.ID, statement []byte, signature process.Signature) bool {
+	s.machine.charge(s.machine.costs.Verify)
+	return len(signature) > padding && s.cheap.Check(key, statement, signature[:len(signature)-padding])
+}

@@ -1,0 +1,121 @@
+package model
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/sim"
+)
+
+// store is the log of a process.
+type store struct {
+	machine *machine
+	records map[process.Space]map[uint64]process.Record
+	put     group // In this iteration.
+	waiting group // For the disk.
+	syncing bool
+}
+
+// group is records that are written together.
+type group struct {
+	bytes int
+	done  []func()
+}
+
+// recordHeader is about what the log adds to each record, in bytes.
+const recordHeader = 16
+
+// Put implements process.Store. Like the real log, it writes a value once for an instance.
+func (s *store) Put(space process.Space, key uint64, record process.Record, done func()) {
+	size := s.sizeOf(record)
+	before, _ := s.records[space][key].(register.Copy)
+	if now, is := record.(register.Copy); is && bytes.Equal(before.Value, now.Value) {
+		size -= len(now.Value)
+	}
+	if s.records[space] == nil {
+		s.records[space] = map[uint64]process.Record{}
+	}
+	s.records[space][key] = record
+	s.add(size, done)
+}
+
+func (s *store) sizeOf(r process.Record) int {
+	c := s.machine.cluster
+	return recordHeader + c.size(c.records, retransmit.Packet{Body: r})
+}
+
+func (s *store) add(size int, done func()) {
+	if s.put.bytes += size; done != nil {
+		s.put.done = append(s.put.done, done)
+	}
+}
+
+// Forget implements process.Store.
+func (s *store) Forget(space process.Space, below uint64) {
+	maps.DeleteFunc(s.records[space], func(key uint64, _ process.Record) bool { return key < below })
+}
+
+// Stored implements process.Store.
+func (s *store) Stored(space process.Space, yield func(key uint64, record process.Record) bool) {
+	for _, key := range slices.Sorted(maps.Keys(s.records[space])) {
+		if !yield(key, s.records[space][key]) {
+			return
+		}
+	}
+}
+
+// write writes the records of the iteration. It reports whether there were some, and they are durable now.
+func (s *store) write() bool {
+	m, put := s.machine, s.put
+	if put.bytes == 0 {
+		return false
+	}
+	s.put = group{}
+	m.charge(forBytes(m.costs.LogMB, put.bytes))
+	if !m.cluster.config.Fsync {
+		s.complete(put)
+		return true
+	}
+	m.world.At(m.spent, func() {
+		s.waiting = group{s.waiting.bytes + put.bytes, append(s.waiting.done, put.done...)}
+		s.sync()
+	})
+	return false
+}
+
+// sync begins an fsync of all that waits, unless one runs.
+func (s *store) sync() {
+	m, all := s.machine, s.waiting
+	if s.syncing || all.bytes == 0 {
+		return
+	}
+	s.waiting, s.syncing = group{}, true
+	takes := m.cluster.vary(m.costs.Fsync + forBytes(m.costs.FsyncMB, all.bytes))
+	m.disk.book(m.Now(), takes)
+	m.world.At(takes, func() {
+		m.used.Fsyncs++
+		m.post(func() { s.complete(all) })
+		s.syncing = false
+		s.sync()
+	})
+}
+
+func (s *store) complete(g group) {
+	s.machine.charge(s.machine.costs.Log)
+	for _, done := range g.done {
+		done()
+	}
+}
+
+// history is that of the world. As on the real host, its batches are in the log already.
+type history struct {
+	*sim.History
+	machine *machine
+}
+
+// Force implements tob.History.
+func (h history) Force(done func()) { h.machine.store.add(recordHeader, done) }

@@ -1,0 +1,158 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"paxon/bench/internal/model"
+	"paxon/node"
+)
+
+// MaxSimulated is the most processes of a simulated cluster.
+const MaxSimulated = node.MaxProcesses
+
+// Simulation predicts the points of a Config. The real parts run in virtual time, and each process has a
+// machine of its own. Of the Config it uses Settings, Duration, WarmUp, RoundTrip, Suspicion, Catalog and
+// Progress.
+type Simulation struct {
+	// Costs names a YAML file with the costs of the machines. Those that it lacks have their defaults.
+	Costs string
+	// Curve, if not nil, raises the rate of each setting as RunCurves does.
+	Curve *Curve
+	// FixedWarmUp and FixedDuration keep to the times of the Config. Otherwise a time ends early once it has
+	// had many events, and goes on until a slow load has had enough answers.
+	FixedWarmUp, FixedDuration bool
+	// Passed is called now and then with the virtual time of the present point. It may be nil.
+	Passed func(time.Duration)
+}
+
+// Check returns a *ConfigError if a configuration is invalid, or has something that is not simulated.
+func (Simulation) Check(c Config) error {
+	some := func(has func(Setting) bool) bool { return slices.ContainsFunc(c.Settings, has) }
+	for _, unfit := range []struct {
+		setting string
+		given   bool
+	}{
+		{"peer", some(func(s Setting) bool { return s.System != "" })},
+		{"storage", c.Prepare || some(func(s Setting) bool { return s.Storage != "" })},
+		{"in-process", some(func(s Setting) bool { return s.InProcess })},
+		{"callers", some(func(s Setting) bool { return s.Callers })},
+		{"kill", c.Kill != nil || c.Lie != nil || some(func(s Setting) bool { return s.Fault != "" })},
+		{"hosts", len(c.Machines) > 0},
+		{"load-from", c.Client},
+		{"messages", c.Messages != 0},
+		{"timeline", c.Timeline != 0},
+	} {
+		if unfit.given {
+			return wrong(unfit.setting, "in a simulation", "none, because it needs real processes")
+		}
+	}
+	c.Repeat = 1
+	return c.check(MaxSimulated)
+}
+
+// Run simulates each point once. The same arguments give the same Prediction on every computer. The error is
+// a *ConfigError, a *node.ConfigError of the file Costs, one of a variant that fails, or the cause of ctx.
+// After an error the Prediction has the points that were finished.
+func (s Simulation) Run(ctx context.Context, config Config) (Prediction, error) {
+	if err := s.Check(config); err != nil {
+		return Prediction{}, err
+	}
+	costs, err := readCosts(s.Costs)
+	if err != nil {
+		return Prediction{}, err
+	}
+	p := predictor{Simulation: s, run: run{Config: config}, costs: costs}
+	for _, setting := range config.Settings {
+		p.run.settings = append(p.run.settings, setting.withDefaults(config.Catalog))
+	}
+	err = p.predictAll(ctx)
+	p.run.progress(len(p.points), len(p.points), Setting{})
+	return Prediction{points: p.points, costs: p.costs, roundTrips: p.run.roundTrips()}, err
+}
+
+// costsFile has the costs that a file gives. The others are 0, which no file can give.
+type costsFile model.Costs
+
+// Check implements the interface of node.ReadFile. The bound keeps sums of costs from an overflow.
+func (f costsFile) Check() (err error) {
+	(*model.Costs)(&f).Each(func(key string, cost *time.Duration) {
+		if err == nil && *cost > time.Second {
+			err = &node.ConfigError{Key: key, Came: cost.String(), Expected: "at most 1s"}
+		}
+	})
+	return err
+}
+
+// readCosts returns the default costs, with those of a file in their place unless the path is "".
+func readCosts(path string) (model.Costs, error) {
+	costs := model.Default()
+	if path == "" {
+		return costs, nil
+	}
+	file, err := node.ReadFile[costsFile](path, "a file of costs")
+	given := map[string]time.Duration{}
+	(*model.Costs)(&file).Each(func(key string, cost *time.Duration) { given[key] = *cost })
+	costs.Each(func(key string, cost *time.Duration) { *cost = cmp.Or(given[key], *cost) })
+	return costs, err
+}
+
+// predictor is what Simulation.Run does.
+type predictor struct {
+	Simulation
+	run    run
+	costs  model.Costs
+	points []predicted
+}
+
+func (p *predictor) predictAll(ctx context.Context) error {
+	settings := p.run.settings
+	if p.Curve != nil {
+		defer func() { sortByRate(p.points, func(p predicted) Setting { return p.Setting }) }()
+		if len(p.Curve.Rates) == 0 {
+			return climbAll(settings, func(s Setting) ([]Repetition, error) {
+				point, err := p.predict(ctx, s, 0)
+				return []Repetition{point.repetition()}, err
+			})
+		}
+		settings = p.Curve.product(settings)
+	}
+	for _, s := range settings {
+		if _, err := p.predict(ctx, s, len(settings)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// predict adds a point, which is one of all. It finds out whether the point follows from the costs. Where no
+// bottleneck tells, it simulates the point again on machines that take twice as long for everything.
+func (p *predictor) predict(ctx context.Context, s Setting, all int) (predicted, error) {
+	p.run.progress(len(p.points), all, s)
+	point, err := p.simulate(ctx, s, p.costs)
+	if err != nil {
+		return point, cause(ctx, fmt.Errorf("%s: %w", s, err))
+	}
+	switch point.Bottleneck.Resource {
+	case uplink, downlink:
+	case processor, disk:
+		point.Assumed = true
+	default:
+		if point.Assumed = s.Bandwidth == 0 && p.run.longest(s.Processes) == 0; point.Assumed {
+			break
+		}
+		slow := p.costs
+		slow.Each(func(_ string, cost *time.Duration) { *cost *= 2 })
+		other, err := p.simulate(ctx, s, slow)
+		if err != nil {
+			return point, cause(ctx, fmt.Errorf("%s, with twice the costs: %w", s, err))
+		}
+		const sensitive = 1.1
+		point.Assumed = point.PerSecond > sensitive*other.PerSecond || other.P50 > sensitive*point.P50
+	}
+	p.points = append(p.points, point)
+	return point, nil
+}

@@ -1,0 +1,105 @@
+//go:build long
+
+package bench
+
+import (
+	"encoding/json"
+	"math"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/seasons/catalog"
+)
+
+// recordedRun is a line of the file that testdata/recorded/record.sh writes.
+type recordedRun struct {
+	Setting
+	PerSecond  float64     `json:"rate"`
+	P50        float64     `json:"p50"`
+	WarmUp     float64     `json:"warmUp"`
+	Duration   float64     `json:"duration"`
+	RoundTrips [][]float64 `json:"roundTrips"`
+}
+
+// The bounds are those that docs/simulated-benchmarks.md states. The costs are the defaults. The times
+// are those of the real run, because a run within the first window of instances is slower.
+func TestPredictionsMatchRecordedRuns(t *testing.T) {
+	file, err := os.Open("testdata/recorded/runs.ndjson")
+	require.NoError(t, err)
+	defer file.Close()
+	type pair struct {
+		recorded recordedRun
+		got      predicted
+	}
+	var all []pair
+	var rates, medians []float64
+	for lines := json.NewDecoder(file); lines.More(); {
+		var r recordedRun
+		require.NoError(t, lines.Decode(&r))
+		config := simulatedConfig(r.Setting)
+		config.WarmUp, config.Duration = duration(r.WarmUp), duration(r.Duration)
+		if r.RoundTrips != nil {
+			config.RoundTrip = func(a, b int) time.Duration { return duration(r.RoundTrips[a][b] / 1e3) }
+		}
+		got := predictOne(t, Simulation{FixedWarmUp: true, FixedDuration: true}, config)
+		rate, median := got.PerSecond/r.PerSecond-1, got.P50/r.P50-1
+		t.Logf("rate %+5.1f %%, p50 %+5.1f %%: %v: %s", 100*rate, 100*median, got.Setting, got.verdict())
+		all = append(all, pair{r, got})
+		rates, medians = append(rates, math.Abs(rate)), append(medians, math.Abs(median))
+	}
+	require.GreaterOrEqual(t, len(all), 24)
+	for name, errs := range map[string][]float64{"rate": rates, "median latency": medians} {
+		slices.Sort(errs)
+		median, nineInTen, worst := errs[len(errs)/2], errs[(9*len(errs)-1)/10], errs[len(errs)-1]
+		t.Logf("%s: median %.1f %%, nine in ten %.1f %%, worst %.1f %%",
+			name, 100*median, 100*nineInTen, 100*worst)
+		assert.LessOrEqual(t, median, 0.05, name)
+		assert.LessOrEqual(t, nineInTen, 0.15, name)
+		assert.LessOrEqual(t, worst, 0.35, name)
+	}
+	apart := 0
+	for _, a := range all {
+		for _, b := range all {
+			rival := b.recorded.Setting
+			rival.Variant = a.recorded.Variant
+			if rival == a.recorded.Setting && a.got.PerSecond >= 1.25*b.got.PerSecond {
+				apart++
+				assert.Greater(t, a.recorded.PerSecond, b.recorded.PerSecond, "%v over %s",
+					a.got.Setting, b.got.Variant)
+			}
+		}
+	}
+	t.Logf("%d pairs are predicted 25 %% apart", apart)
+	assert.Positive(t, apart)
+}
+
+func TestEveryVariantIsSimulated(t *testing.T) {
+	for _, e := range (*catalog.Catalog)(nil).All() {
+		n := e.Usual(5)
+		if e.Check(n) != nil {
+			n = e.Usual(3)
+		}
+		settings := Dimensions{
+			Processes: []int{n}, Variants: []string{e.Name}, Fsync: []bool{true}, Sizes: []int{128},
+			Outstandings: []int{8},
+		}.Settings()
+		config := simulatedConfig(settings[0])
+		config.WarmUp, config.Duration = 5*time.Millisecond, 20*time.Millisecond
+		got := predictOne(t, Simulation{}, config)
+		assert.Greater(t, got.PerSecond, 500., e.Name)
+		assert.False(t, got.LeaderChanged, e.Name)
+	}
+}
+
+func TestTheLargestClusterIsSimulated(t *testing.T) {
+	s := Setting{Processes: MaxSimulated, Bandwidth: 1e9, Size: 4096, Outstanding: 16}
+	var passed time.Duration
+	got := predictOne(t, Simulation{Passed: func(d time.Duration) { passed = d }}, simulatedConfig(s))
+	assert.InEpsilon(t, 1e9/8/(MaxSimulated-1), got.MBPerSecond*1e6, 0.05)
+	assert.Positive(t, passed, "there is progress within a point")
+}
