@@ -21,7 +21,7 @@ import (
 //
 //	`msgpack:"-"`            the field is not stored
 //	`msgpack:",exported"`    the unexported fields within the field are not stored
-//	`msgpack:",immutable"`   what the field refers to never changes, so other fields may share it; on a field
+//	`msgpack:",immutable"`   what the field refers to never changes, so others may share it; on a field
 //	                         _ struct{}, it says so of each pointer to that struct
 //
 // "Encoding a snapshot" in docs/machines.md lists the few differences that remain, such as the zone of a

@@ -67,7 +67,7 @@
 //
 //	broadcast3             as broadcast
 //	registers3, ordered3   as registers2 and ordered2; p1 has saved its lifetimes
-//	pledged                p1 to p3 in format 4: the history needs the second rule for a full table of clients
+//	pledged                p1 to p3 in format 4: the history needs the second rule for a full table
 //
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //

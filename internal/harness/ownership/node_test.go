@@ -343,7 +343,7 @@ var withBadFile = nodetest.Config{Processes: 1, Configure: func(_ process.ID, c 
 // withTCPAddress gives the listeners an address with a slice, as those of the operating system have. It is no
 // loopback address, for which Open would resolve the names of the peers.
 var withTCPAddress = nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
-	c.Network = tcpNetwork{c.Network}
+	c.Network, c.AutoInit = tcpNetwork{c.Network}, true
 }}
 
 type tcpNetwork struct{ link.Network }

@@ -42,8 +42,9 @@ func (s *registers) hold(during func()) {
 	}, during)
 }
 
-// changes overwrites each built-in change after a call that has not seen its outcome. The value must arrive.
-func (s *registers) changes(begin func(caspaxos.Change)) {
+// changes overwrites each built-in change after a call that has not seen its outcome. The key must then have
+// the wanted value.
+func (s *registers) changes(want string, begin func(caspaxos.Change)) {
 	for i := range 8 {
 		must(s.r.Change(s.ctx, key, caspaxos.Delete{}))
 		value := []byte(text)
@@ -62,7 +63,7 @@ func (s *registers) changes(begin func(caspaxos.Change)) {
 			overwrite(change)
 		})
 		after := must(s.r.Change(s.ctx, key, caspaxos.Read{})) // A plain read may overtake the change.
-		require.Equal(s.t, text, string(after.State.Value), "%T", change)
+		require.Equal(s.t, want, string(after.State.Value), "%T", change)
 	}
 }
 
@@ -108,7 +109,7 @@ var registersTrials = map[string]func(s *registers) any{
 		return <-seen
 	},
 	"node.Registers.Change": func(s *registers) any {
-		s.changes(func(c caspaxos.Change) {
+		s.changes("", func(c caspaxos.Change) { // A change is not applied after its context has ended.
 			_, err := s.r.Change(s.briefly(), key, c)
 			require.ErrorIs(s.t, err, context.DeadlineExceeded)
 		})
@@ -121,12 +122,12 @@ var registersTrials = map[string]func(s *registers) any{
 		return append(given, outcome)
 	},
 	"node.Registers.Begin": func(s *registers) any {
-		s.changes(func(c caspaxos.Change) { s.r.Begin(s.ctx, key, c) })
+		s.changes(text, func(c caspaxos.Change) { s.r.Begin(s.ctx, key, c) })
 		return must(s.r.Begin(s.ctx, key, nil)())
 	},
 	"node.Registers.Submit": func(s *registers) any {
 		ended := make(chan caspaxos.Outcome, 8)
-		s.changes(func(c caspaxos.Change) {
+		s.changes(text, func(c caspaxos.Change) {
 			require.NoError(s.t, s.r.Submit(s.ctx, key, c, func(o caspaxos.Outcome) { ended <- o }))
 		})
 		return <-ended
