@@ -33,6 +33,8 @@ type Status struct {
 	Delivered uint64
 	// Pending counts the messages broadcast at this process that are not delivered yet.
 	Pending int
+	// Clients counts the senders in the table of clients, whose size is Configuration.Limits.Clients.
+	Clients int
 	// Healthy says that the disk makes progress.
 	Healthy bool
 	// Damaged is that of Node.Damaged.
@@ -99,6 +101,7 @@ func (n *Node) status() Status {
 		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
 		FirstBatch: first, NextBatch: next, LastChange: n.loop.change,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
+		Clients: n.loop.parts.TOB().Clients(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
 		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(), Directories: n.directories(),

@@ -30,6 +30,7 @@ type status struct {
 	NextBatch   uint64  `json:"nextBatch"`
 	Delivered   uint64  `json:"delivered"` // Messages since the start.
 	Pending     int     `json:"pending"`
+	Clients     int     `json:"clients"` // In the table of clients.
 	Healthy     bool    `json:"healthy"`
 	HeldBytes   int64   `json:"heldBytes"`  // The part of the history that is kept only for HeldFor.
 	HeldFor     uint32  `json:"heldFor"`    // A process that is behind, 0 if there is none.
@@ -186,7 +187,7 @@ func statusOf(s node.Status) status {
 		Process: uint32(s.Process), Cluster: s.Cluster, Variant: s.Variant,
 		Incarnation: uint64(s.Incarnation), Leader: uint32(s.Leader), Epoch: uint64(s.Epoch),
 		FirstBatch: uint64(s.FirstBatch), NextBatch: uint64(s.NextBatch),
-		Delivered: s.Delivered, Pending: s.Pending, Healthy: s.Healthy,
+		Delivered: s.Delivered, Pending: s.Pending, Clients: s.Clients, Healthy: s.Healthy,
 		HeldBytes: s.HeldBytes, HeldFor: uint32(s.HeldFor), LeftBehind: uint64(s.LeftBehind),
 		Peers: []peer{}, Strangers: s.Links.Strangers, Refused: s.Links.Refused,
 		Refusal: s.Links.Refusal, Directories: s.Directories,

@@ -80,6 +80,7 @@ func TestMetricsFollowACluster(t *testing.T) {
 	await(map[string]float64{
 		"paxon_leader": 1, "paxon_is_leader": 0, "paxon_ready": 1, "paxon_healthy": 1, "paxon_members": 3,
 		"paxon_delivered_messages_total": 5, "paxon_pending_messages": 0,
+		"paxon_clients": 1, "paxon_clients_limit": 65536,
 		"paxon_peer_connected p1": 1, "paxon_peer_lag_instances p1": 0,
 	})
 	before := scrape(t, m)

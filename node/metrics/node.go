@@ -51,6 +51,8 @@ func collectNode(out emitter, s node.Status) {
 	out.counter("paxon_delivered_messages_total", "Messages that the process has delivered.", s.Delivered)
 	out.gauge("paxon_pending_messages", "Messages in flight: broadcast at this process, not yet delivered.",
 		float64(s.Pending))
+	out.gauge("paxon_clients", "Senders in the table of clients.", float64(s.Clients))
+	out.gauge("paxon_clients_limit", "Senders that the table remembers.", float64(c.Limits.Clients))
 	out.gauge("paxon_first_instance", "Oldest instance in the history.", float64(s.FirstBatch))
 	out.gauge("paxon_next_instance", "First instance that is not delivered.", float64(s.NextBatch))
 	out.gauge("paxon_held_bytes", "History that is kept only for a peer that is behind.",
