@@ -1,0 +1,58 @@
+//go:build unix
+
+package backupcmd
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
+	"paxon/node"
+)
+
+// restorable writes the backup of a broadcast, and returns the name of the cluster that continues it.
+func restorable(t *testing.T) (file, name string) {
+	t.Helper()
+	content, summary := piped(t, command(t, serve(t, broadcasting(t))))
+	file = filepath.Join(t.TempDir(), "last.backup")
+	require.NoError(t, os.WriteFile(file, content, 0o600))
+	return file, summary.Name(summary.Cluster)
+}
+
+func TestARestoreNamesTheLinesToChange(t *testing.T) {
+	file, name := restorable(t)
+	config := filepath.Join(t.TempDir(), "node.yaml")
+	keys := "cluster: test\nprocess: 4\npeers: {1: 127.0.0.1:7101}\njoinAs: 127.0.0.1:7104\ndir: "
+	require.NoError(t, os.WriteFile(config, []byte(keys+t.TempDir()), 0o600))
+
+	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, file, Streams{Notes: io.Discard})
+
+	require.ErrorAs(t, err, new(*cli.UsageError))
+	lines := "\n  %[1]s:1: cluster: change to %[2]s\n  %[1]s:4: joinAs: remove\n  %[1]s:3: peers: list"
+	require.ErrorContains(t, err, fmt.Sprintf(lines, config, name))
+}
+
+func TestRestoredFilesBelongToTheOwnerOfTheDirectory(t *testing.T) {
+	file, name := restorable(t)
+	dir, owner := t.TempDir(), cmp.Or(os.Geteuid(), 4711) // Only root can write for another user.
+	require.NoError(t, os.Chown(dir, owner, -1))
+
+	from := environment(name, dir, "PAXON_API=127.0.0.1:0")
+	require.NoError(t, Restore(t.Context(), cli.Program{}, from, file, Streams{Out: io.Discard}))
+
+	var owners []int
+	require.NoError(t, filepath.Walk(dir, func(_ string, info fs.FileInfo, err error) error {
+		owners = append(owners, int(info.Sys().(*syscall.Stat_t).Uid))
+		return err
+	}))
+	require.Greater(t, len(owners), 2)
+	require.Subset(t, []int{owner}, owners)
+}
