@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -44,4 +45,33 @@ func TestCheck(t *testing.T) {
 	r := paxon(t, "", "node", "--check")
 	require.Equal(t, 2, r.status)
 	require.Contains(t, r.stderr, "no --config")
+}
+
+func TestCheckNamesAllMistakes(t *testing.T) {
+	dir := t.TempDir()
+	path := filepath.Join(dir, "paxon.yaml")
+	common := "cluster: demo\nprocess: 1\npeers: {1: 10.0.0.1:7101}\ndir: " + t.TempDir() + "\n"
+	for keys, mistakes := range map[string][]string{
+		"apii: a\nretainBytes: much\ntimeouts: {tock: 1s}\n": {
+			":5: apii: an unknown key", ":6: retainBytes: ", ":7: timeouts: tock: an unknown key",
+		},
+		"api: nowhere\npreset: man\ntrustedNetwork: [all]\n": {
+			":5: api: ", ":7: trustedNetwork: ", ":6: preset: ",
+		},
+		"api: 10.0.0.1:7201\nonLeader: [/missing]\napiTLS: {cert: no.pem, key: no.key}\n": {
+			": tls: ", ":5: api: ", ":7: apiTLS: ", ":6: onLeader: ",
+		},
+		"redis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n": {": tls: ", ":5: redis: ", ":6: metrics: "},
+		// What follows a mistake in a secret may be the rest of it.
+		"redis: 127.0.0.1:6379\nrequirepass:\nhunter: two\n": {":6: requirepass: "},
+		"redis: 127.0.0.1:6379\nrequirepas:\nhunter: two\n":  {":6: requirepas: "},
+	} {
+		require.NoError(t, os.WriteFile(path, []byte(common+keys), 0o600))
+		r := paxon(t, "", "check", "--config", path)
+		require.Equal(t, 2, r.status)
+		require.Equal(t, len(mistakes), strings.Count(r.stderr, "paxon.yaml"), r.stderr)
+		for _, mistake := range mistakes {
+			require.Contains(t, r.stderr, "paxon.yaml"+mistake)
+		}
+	}
 }

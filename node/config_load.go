@@ -99,6 +99,9 @@ func (o origins) Locate(err error) error {
 	if !ok {
 		return err
 	}
+	for _, other := range wrong.others {
+		_ = o.Locate(other) // It changes its argument.
+	}
 	outer, _, _ := strings.Cut(wrong.Key, ": ")
 	if variable := cmp.Or(o.variables[wrong.Key], o.variables[outer]); variable != "" {
 		wrong.Variable = variable

@@ -6,7 +6,6 @@ import (
 
 	"github.com/sirupsen/logrus"
 
-	"paxon/internal/curable"
 	"paxon/node/link"
 	"paxon/node/secure"
 )
@@ -89,7 +88,7 @@ func (c Config) CheckFiles() error {
 	}
 	_, keys := c.signer()
 	_, tokens := secure.NewSecrets(nil, c.APITokenFile, nil)
-	return curable.Gravest(AtKey("tls", links), keys, AtKey("apiTLS", api), AtKey("apiTokenFile", tokens))
+	return OneMistake(AtKey("tls", links), keys, AtKey("apiTLS", api), AtKey("apiTokenFile", tokens))
 }
 
 // AtKey returns an error as a *ConfigError of a key, and nil for nil. The key of a *secure.FileError is put

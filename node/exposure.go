@@ -21,12 +21,10 @@ func (c Config) CheckExposure() error {
 		return c.checkExposureAt(c.Listener.Addr())
 	}
 	address := cmp.Or(c.Listen, c.Peers[c.Process], c.JoinAs)
-	if _, unix, _ := link.UnixPath(address); !unix {
-		if err := c.linksPort().Check(address); err != nil {
-			return AtKey("tls", err)
-		}
+	if _, unix, _ := link.UnixPath(address); unix {
+		return c.checkAPIExposure()
 	}
-	return c.checkAPIExposure()
+	return OneMistake(AtKey("tls", c.linksPort().Check(address)), c.checkAPIExposure())
 }
 
 // checkExposureAt is CheckExposure for links that are bound to an address.

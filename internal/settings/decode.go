@@ -2,6 +2,7 @@ package settings
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"reflect"
 	"regexp"
@@ -31,16 +32,38 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("line %d: %s%s: expected %s", e.Line, key, e.Came, e.Expected)
 }
 
-// Decode reads a text into the struct that into points to, and gives the line of each key, as Error has
-// them. Fields of keys without a value stay as they are. The error is an *Error.
+// Decode is DecodeAll with only the first mistake. The error is an *Error.
 func Decode(text string, into any) (map[string]int, error) {
+	lines, mistakes := DecodeAll(text, into)
+	if len(mistakes) == 0 {
+		return lines, nil
+	}
+	return lines, mistakes[0]
+}
+
+// DecodeAll reads a text into the struct that into points to, and gives the line of each key, as Error has
+// them. Fields of keys without a value stay as they are. It returns one mistake for each outermost key that
+// has any.
+func DecodeAll(text string, into any) (lines map[string]int, mistakes []*Error) {
 	text = yamltree.Straighten(text)
 	d := decoder{lines: map[string]int{}, anchors: map[string]ast.Node{}}
 	body, err := parse(text)
 	if err == nil {
 		err = d.decode(body, "", reflect.ValueOf(into).Elem())
 	}
-	return d.lines, conceal(err, text, reflect.TypeOf(into).Elem())
+	of := reflect.TypeOf(into).Elem()
+	for _, err := range append(d.passed, err) {
+		found, ok := errors.AsType[*Error](err)
+		if !ok {
+			break
+		}
+		shown, _ := errors.AsType[*Error](conceal(found, text, of))
+		mistakes = append(mistakes, shown)
+		if shown != found || nearCredential(found.Key, of) {
+			break // The next lines may be the rest of a secret.
+		}
+	}
+	return d.lines, mistakes
 }
 
 var keyOnLine = regexp.MustCompile(`(?m)^\w+`)
@@ -112,6 +135,20 @@ type decoder struct {
 	lines   map[string]int
 	anchors map[string]ast.Node
 	decoded int // Bytes of the values so far, each time that an alias repeats them.
+	// passed are the mistakes in outermost keys, after which the decoder has gone on.
+	passed []error
+}
+
+// mostPassed limits the mistakes that are named for a text that is no configuration at all.
+const mostPassed = 19
+
+// pass notes the mistake of an outermost key, so that the decoder goes on. It returns any other.
+func (d *decoder) pass(outer string, err error) error {
+	if err == nil || outer != "" || len(d.passed) == mostPassed || d.decoded > mostDecoded {
+		return err
+	}
+	d.passed = append(d.passed, err)
+	return nil
 }
 
 // Aliases let a short text repeat long values many times, so the decoder counts what it decodes.
@@ -221,7 +258,7 @@ func fields(of reflect.Type) []reflect.StructField {
 
 func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) error {
 	keys, all := Keys(into.Type()), fields(into.Type())
-	return d.pairs(n, outer, keyAndValue, func(name scalar, value ast.Node) error {
+	decodeField := func(name scalar, value ast.Node) error {
 		i := slices.IndexFunc(keys, func(key string) bool { return strings.EqualFold(key, name.text) })
 		if i < 0 {
 			expected := cmp.Or(sectionsWith(name.text, all), nearest(name.text, keys))
@@ -244,6 +281,9 @@ func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) err
 			return nil
 		}
 		return checkField(all[i], field, name.line, key)
+	}
+	return d.pairs(n, outer, keyAndValue, func(name scalar, value ast.Node) error {
+		return d.pass(outer, decodeField(name, value))
 	})
 }
 

@@ -98,6 +98,16 @@ func conceal(err error, text string, of reflect.Type) error {
 	return err
 }
 
+// nearCredential reports whether a key may be meant as one with a secret, or with the path of a credential.
+func nearCredential(key string, of reflect.Type) bool {
+	return slices.ContainsFunc(fields(of), func(f reflect.StructField) bool {
+		if section(f.Type) {
+			return strings.HasPrefix(key, keyOf(f)) && nearCredential(key, f.Type)
+		}
+		return mustHaveValue(f) && mentions(key, keyOf(f))
+	})
+}
+
 var word = regexp.MustCompile(`[A-Za-z_-]+`)
 
 // mentions reports whether a text has a key, perhaps with two wrong letters.

@@ -10,13 +10,11 @@ import (
 // CheckExposure returns a *node.ConfigError if other machines could use a port without a credential, and
 // TrustedNetwork does not allow that. It may look names up. Open applies the same rule.
 func (c Config) CheckExposure() error {
-	if err := c.broadcast().CheckExposure(); err != nil {
-		return err
-	}
-	if err := c.clientsPort().Check(c.Redis); err != nil {
-		return node.AtKey("redis", err)
-	}
-	return node.AtKey("metrics", c.clientsPort().Check(c.Metrics))
+	return node.OneMistake(
+		c.broadcast().CheckExposure(),
+		node.AtKey("redis", c.clientsPort().Check(c.Redis)),
+		node.AtKey("metrics", c.clientsPort().Check(c.Metrics)),
+	)
 }
 
 // clientsPort describes the ports for clients and for metrics. If certificates are the only credentials, the

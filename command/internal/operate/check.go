@@ -27,6 +27,9 @@ func newCheckCommand(p cli.Program) *cobra.Command {
   - that this user may write to the directory;
   - that a directory in use belongs to this process, variant, peers and limits.
 
+It names all mistakes at once, except that it looks at ports, files and the
+directory only once the keys are valid.
+
 Nothing is started, changed or locked, so the process may be running. No secret
 is printed.
 
