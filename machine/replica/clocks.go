@@ -27,6 +27,8 @@ const (
 	clockIntervals = 10
 	// lastReading bounds the reading of a clock, so that no sum overflows.
 	lastReading = time.Duration(1<<63 - 1<<58)
+	// noClock is the reading of a replica without a clock. One of an earlier build answers 0.
+	noClock = -1
 )
 
 // Clock is CLOCK. An answer repeats the question, and adds the reading of the sender's clock.
@@ -34,7 +36,7 @@ type Clock struct {
 	Incarnation process.Incarnation // Of the asker.
 	Asked       int64               // By its monotonic clock.
 	Answers     bool
-	Now         int64 // In nanoseconds since 1970, and 0 if the sender has no clock.
+	Now         int64 // In nanoseconds since 1970, and at most 0 if the sender has no clock.
 }
 
 // WireTag implements wire.Tagged.
@@ -54,12 +56,14 @@ type clocks struct {
 	settled bool          // Enough members have answered, or the wait for them is over.
 	since   time.Duration // Answers to earlier questions settle nothing.
 	waited  int           // For so long this replica has known a leader meanwhile.
+	led     int           // For so long it has known a leader since its start, up to clockIntervals.
 }
 
 // answer is the last answer of a peer. Its clock has shown now between the times asked and came.
 type answer struct {
 	now, asked, came time.Duration
 	current          bool // The peer has not restarted since.
+	earlierBuild     bool // It has no clock, and would drop its history at the first rise.
 }
 
 // at bounds the clock of the peer at a later time.
@@ -105,7 +109,7 @@ func (p *Part) Clocks() (c Clocks) {
 		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
 		p.sendAll(p.question())
 	}
-	if !p.clocks.settled {
+	if !p.clocks.settled || p.awaitsBuilds() {
 		return c
 	}
 	var least, most time.Duration
@@ -116,6 +120,14 @@ func (p *Part) Clocks() (c Clocks) {
 		c.Checked = least
 	}
 	return c
+}
+
+// awaitsBuilds reports whether the time has not begun, and a peer may still say that it must not (BeginTime).
+// The wait has the limit of that for clocks, because the peer may be down.
+func (p *Part) awaitsBuilds() bool {
+	silent := func(q *peer) bool { return !q.clock.current }
+	return p.clocks.led < clockIntervals && slices.ContainsFunc(p.peers, silent) &&
+		p.worker != nil && !p.stances.timeBegun && p.view().applied.Agreed.Since == 0
 }
 
 // members are those that vote and have a replica.
@@ -168,8 +180,8 @@ func (p *Part) tickClocks() {
 	if c.ticks++; p.Askers() == 0 && (!c.settled || c.ticks%clockIntervals == 0) {
 		p.sendAll(p.question())
 	}
-	if _, known := p.tob.Leader.Leader(); known && !c.settled {
-		c.waited++
+	if _, known := p.tob.Leader.Leader(); known {
+		c.led, c.waited = min(c.led+1, clockIntervals), min(c.waited+1, clockIntervals)
 	}
 	p.settleClocks()
 }
@@ -189,12 +201,12 @@ func (p *Part) onClock(q *peer, m Clock) {
 	asked := time.Duration(m.Asked)
 	switch {
 	case !m.Answers:
-		if m.Answers, m.Now = true, 0; p.clocks.read != nil {
+		if m.Answers, m.Now = true, noClock; p.clocks.read != nil {
 			m.Now = int64(p.clocks.read())
 		}
 		p.net.Send(q.id, m)
 	case p.clocks.read != nil && m.Incarnation == p.stances.incarnation && asked >= q.clock.asked:
-		q.clock = answer{min(time.Duration(m.Now), lastReading), asked, p.elapsed(), true}
+		q.clock = answer{min(time.Duration(m.Now), lastReading), asked, p.elapsed(), true, m.Now == 0}
 		p.settleClocks()
 	}
 }

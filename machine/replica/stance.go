@@ -1,6 +1,8 @@
 package replica
 
 import (
+	"slices"
+
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
@@ -44,9 +46,13 @@ func (p *Part) StampBy(stamp func() state.Entry) { p.stances.stamp = stamp }
 
 // BeginTime sees to it that the next parcel of this process follows the first rise. The host calls it before
 // it broadcasts one with a stamp. Among liars a rise needs several processes, so it does nothing there.
+//
+// It also does nothing while a peer runs an earlier build without a clock. That build would answer the rise
+// by a snapshot and a truncation, although its program may never have tested a snapshot.
 func (p *Part) BeginTime() {
 	s := &p.stances
-	if s.timeBegun || p.Askers() > 0 {
+	earlier := func(q *peer) bool { return q.clock.earlierBuild }
+	if s.timeBegun || p.Askers() > 0 || slices.ContainsFunc(p.peers, earlier) {
 		return
 	}
 	if s.timeBegun = true; p.view().applied.Agreed.Since == 0 {

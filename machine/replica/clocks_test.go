@@ -1,0 +1,46 @@
+package replica
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+)
+
+// withClock returns p1 with a clock, and a function by which a peer answers CLOCK.
+func withClock() (w *working, answers func(from process.ID, now time.Duration)) {
+	w = newWorking(nil)
+	w.part.CompareClocks(func() time.Duration { return time.Hour + w.part.elapsed() }, func() {})
+	return w, func(from process.ID, now time.Duration) {
+		w.part.Receive(from, Clock{Incarnation: w.part.stances.incarnation, Answers: true, Now: int64(now)})
+	}
+}
+
+func TestTheTimeBeginsOnceNoEarlierBuildLacksAClock(t *testing.T) {
+	w, answers := withClock()
+	answers(2, time.Hour)
+	answers(3, time.Hour)
+	require.Zero(t, w.part.Clocks().Checked, "a majority has answered, but p4 may run an earlier build")
+
+	answers(4, 0)
+	require.Equal(t, time.Hour, w.part.Clocks().Checked, "commands go on")
+	w.part.BeginTime()
+	require.Zero(t, w.part.tob.Waiting(), "no rise is broadcast")
+
+	answers(4, noClock)
+	w.part.BeginTime()
+	require.Equal(t, 1, w.part.tob.Waiting(), "the rise")
+}
+
+func TestAPeerThatIsDownDelaysTheTimeOnlyBriefly(t *testing.T) {
+	w, answers := withClock()
+	answers(2, time.Hour)
+	answers(3, time.Hour)
+	for range clockIntervals {
+		require.Zero(t, w.part.Clocks().Checked)
+		w.part.tickClocks()
+	}
+	require.Equal(t, time.Hour+clockIntervals*time.Second, w.part.Clocks().Checked)
+}
