@@ -2,5 +2,5 @@
 // iteration of its event loop, or after a short delay.
 //
 //	Implements   Delays, and the sizes and times of the links
-//	Used by      node and node/link, and the model of the simulated benchmark, which so cannot drift from them
+//	Used by      node and node/link, and the model of the simulated benchmark, which cannot drift from them
 package sending

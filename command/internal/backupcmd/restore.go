@@ -84,7 +84,7 @@ func changesFor(h backup.Header, cluster string, of keys) string {
 	if list.Len() == 0 {
 		return ""
 	}
-	change("peers", "list the founders of the new cluster, this process among them")
+	change("peers", "check that it lists just the new founders, with the number under the key process")
 	if renamed && of.Given("tls: cert") {
 		change("tls: cert", "name a certificate for the new name of the cluster")
 	}

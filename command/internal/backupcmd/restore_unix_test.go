@@ -36,7 +36,7 @@ func TestARestoreNamesTheLinesToChange(t *testing.T) {
 	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, file, Streams{Notes: io.Discard})
 
 	require.ErrorAs(t, err, new(*cli.UsageError))
-	lines := "\n  %[1]s:1: cluster: change to %[2]s\n  %[1]s:4: joinAs: remove\n  %[1]s:3: peers: list"
+	lines := "\n  %[1]s:1: cluster: change to %[2]s\n  %[1]s:4: joinAs: remove\n  %[1]s:3: peers: check"
 	require.ErrorContains(t, err, fmt.Sprintf(lines, config, name))
 }
 
