@@ -3,6 +3,7 @@ package laws
 import (
 	"go/ast"
 	"go/types"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -32,11 +33,14 @@ var allowedImports = map[string]bool{
 	"time":            true,
 }
 
+// Imports lists the standard packages that a part may import.
+func Imports() []string { return slices.Sorted(maps.Keys(allowedImports)) }
+
 func (c checker) checkImport(spec *ast.ImportSpec) {
 	path, err := strconv.Unquote(spec.Path.Value)
 	if err != nil || !allowedImports[path] && !strings.HasPrefix(path, "paxon/") {
 		c.pass.Reportf(spec.Pos(), "import of %s: a part sees only the capabilities it is given, "+
-			"and imports only what is in the table of internal/tooling/laws", spec.Path.Value)
+			"and of the standard library it imports only %s", spec.Path.Value, strings.Join(Imports(), ", "))
 	}
 }
 

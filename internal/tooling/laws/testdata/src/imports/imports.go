@@ -2,7 +2,7 @@
 package imports
 
 import (
-	_ "context"     // want `import of "context": a part sees only the capabilities it is given`
+	_ "context"     // want `import of "context": a part sees only the capabilities it is given, .* only bytes, cmp, `
 	_ "crypto/rand" // want `import of "crypto/rand"`
 	_ "errors"
 	_ "log"       // want `import of "log"`
