@@ -109,6 +109,7 @@ type Lecture struct {
 type Part struct {
 	Story   string `json:"story"`
 	Slides  string `json:"slides,omitempty"` // Their topic, in place of a story.
+	Title   string `json:"title,omitempty"`  // Of those slides.
 	Minutes int    `json:"minutes"`
 	Notes   string `json:"notes,omitempty"`
 	Page    int    `json:"page,omitempty"` // Its first one in the PDF of its lecture, from 1.

@@ -286,3 +286,24 @@ func TestATitleMayHaveAnyCharacter(t *testing.T) {
 	const end = "\x65\xe5\x67\x2c\x00 \xff\xfd)" // In UTF-16, with a replacement for the last character.
 	require.Equal(t, 3, bytes.Count(files[Slides], []byte(end)), "the title and two bookmarks")
 }
+
+func TestASlideNamesThePropertyThatHasFallen(t *testing.T) {
+	d := deck{Course: Course{Printer: printer}, known: builtIn(t).Stories}
+	_, err := d.lecture(teach.Lecture{Parts: []teach.Part{{Story: "cas-change"}}})
+	require.NoError(t, err)
+	var judged []string
+	for _, p := range d.pages {
+		if strings.Contains(p.letters(), letters("one chain of states has fallen")) {
+			judged = append(judged, p.letters())
+		}
+	}
+	require.Len(t, judged, 1)
+	require.Contains(t, judged[0], letters("Two chains"))
+}
+
+func TestTheNotesCallSlidesByTheirTitles(t *testing.T) {
+	l := teach.Lecture{Parts: []teach.Part{{Slides: "cas-idea"}}}
+	_, files, err := Course{Printer: printer}.Make(teach.Content{Lecture: &l})
+	require.NoError(t, err)
+	require.Contains(t, string(files[Notes]), "Slides: What CAS means")
+}

@@ -36,7 +36,7 @@ func (d *deck) print(l teach.Lecture, file string) (teach.Lecture, []byte, error
 	return l, data, err
 }
 
-// lecture adds the parts, and returns the lecture with the page of each.
+// lecture adds the parts, and returns the lecture with the page of each, and the title of its slides.
 func (d *deck) lecture(l teach.Lecture) (teach.Lecture, error) {
 	l.Parts = slices.Clone(l.Parts)
 	for n, part := range l.Parts {
@@ -46,6 +46,7 @@ func (d *deck) lecture(l teach.Lecture) (teach.Lecture, error) {
 			return l, err
 		}
 		d.pages[first].bookmark, l.Parts[n].Page = d.Words.Say(title), first+1
+		l.Parts[n].Title = topics()[part.Slides].title
 	}
 	return l, nil
 }
@@ -98,7 +99,7 @@ func (d *deck) story(s teach.Story) error {
 	for n, step := range s.Steps {
 		title, address := s.Title+" · "+step.Heading, d.Address(s, n+1)
 		p, below := d.begin(title, step.Text, address)
-		p.Still(d.choices(p, below, step.Answers), stills[n])
+		p.Judged(d.choices(p, below, step.Answers), stills[n])
 		if len(step.Answers) > 0 && !d.Students {
 			p, below = d.begin(s.Title+" · The answer", step.Text, address)
 			d.answers(p, below, step.Answers)
@@ -107,7 +108,7 @@ func (d *deck) story(s teach.Story) error {
 	p, below := d.begin(s.Title+" · Now you", s.Task.Text, d.Address(s, len(s.Steps)+1))
 	from := stills[s.Task.From]
 	from.Beside = nil
-	p.Still(below, from)
+	p.Judged(below, from)
 	return nil
 }
 

@@ -11,14 +11,24 @@ func New(title, text string) (*Page, Area) {
 	return p, Area{Margin, top, Width - 2*Margin, Height - top - bottom}
 }
 
-// Of makes the slide of a still. It states the verdict, if there is one, and keeps its cause in sight.
+// Of makes the slide of a still.
 func Of(s scene.Still) *Page {
-	const verdictHeight = 46
-	const mostColumns = 24 // With more, only the verdict can tell of the cause.
 	p, below := New(s.Title, s.Text)
+	if s.Verdict != "" { // It may reach into the margin, because this slide has no footer.
+		below.H += verdictHeight / 2
+	}
+	p.Judged(below, s)
+	return p
+}
+
+const verdictHeight = 46
+
+// Judged is Still with the verdict below the run, if there is one. It keeps the cause in sight.
+func (p *Page) Judged(below Area, s scene.Still) {
+	const mostColumns = 24 // With more, only the verdict can tell of the cause.
 	s = cropped(s)
 	if s.Verdict != "" {
-		below.H -= verdictHeight / 2
+		below.H -= verdictHeight
 		foot := Area{below.X, below.Y + below.H + 4, below.W, verdictHeight}
 		p.Paragraph(foot, Style{17, Bad, false}, s.Verdict)
 		if s.Now-s.Cause < mostColumns {
@@ -26,7 +36,6 @@ func Of(s scene.Still) *Page {
 		}
 	}
 	p.runs(below, s)
-	return p
 }
 
 // Picture draws a still without its text, as high as its lanes need.
