@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"paxon/process"
+	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -111,7 +112,26 @@ func (t Task) obstacle(r *Run, words []string) string {
 	if other := r.decision(); other != "" && other != words[1] {
 		return fmt.Sprintf("%s is decided, so a decision for %s would break agreement.", other, words[1])
 	}
+	if t.lacksQuorum(r) {
+		return "A decision needs a majority, and too few processes are left that may take part."
+	}
 	return ""
+}
+
+// lacksQuorum says whether no majority can accept a value any more, in a run of crash-stop. A process is out
+// if no WRITE has reached it, and it has crashed for good or the task forbids it to receive.
+func (t Task) lacksQuorum(r *Run) bool {
+	if r.setting.Variant != seasons.CrashStop().Name || r.setting.Level != sim.LevelConsensus {
+		return false
+	}
+	left := 0
+	for _, p := range r.session.World().All() {
+		out := r.isGone(p) || slices.Contains(t.Goals, fmt.Sprintf("never %v receives", p))
+		if !out || r.latest(fmt.Sprintf("%v WRITE", p), 0) > 0 {
+			left++
+		}
+	}
+	return 2*left <= r.setting.Processes
 }
 
 // needsAgreement says whether only runs with one decided value can solve the task: it forbids two, or the

@@ -2,6 +2,7 @@ package teach_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -126,4 +127,55 @@ func TestATaskMayAskForTwoDecisionsOfABrokenVariant(t *testing.T) {
 	require.Empty(t, d.Story.Lost)
 	d.orders("p2 recovers", "p2 proposes Y", "...")
 	require.True(t, d.Story.Solved)
+}
+
+func TestARunThatContinuesTheShownSolutionEarnsNothing(t *testing.T) {
+	s := shelved(t, "cas-change")
+	d := atTask(t, s)
+	finishTheSolution := func() {
+		d.do("solve", "")
+		d.do("back", "")
+		d.do("deliver", d.Stage.Messages[0].Key)
+		require.Contains(t, d.Sentence, "answers X")
+		require.False(t, d.Story.Solved)
+		require.Contains(t, d.Story.Lost, "continues the shown solution")
+	}
+	finishTheSolution()
+	require.False(t, d.Story.Earned)
+	require.Error(t, d.grade(s))
+
+	d.do("solve", "")
+	d.do("adopt", d.ask(teach.Request{Op: "link", Number: 1}).Link) // As the result of a search comes.
+	require.False(t, d.Story.Earned)
+
+	d.do("again", "")
+	d.orders("p1 crashes", "p3 initialises Y", "...")
+	require.NoError(t, d.grade(s))
+	own := d.do("link", "").Link
+	finishTheSolution()
+	require.Equal(t, own, d.do("link", "").Link)
+}
+
+func TestATaskWithoutAQuorumIsLost(t *testing.T) {
+	d := atTask(t, shelved(t, "no-failure"))
+	d.orders("cut p2 |")
+	require.Empty(t, d.Story.Lost)
+	d.orders("p3 crashes")
+	require.Contains(t, d.Story.Lost, "needs a majority")
+
+	d.do("again", "")
+	d.orders("cut p2 |")
+	for !strings.Contains(d.Sentence, "p3 receives WRITE") {
+		d.orders(">")
+	}
+	d.orders("p3 crashes")
+	require.Empty(t, d.Story.Lost, "the answer of p3 may be on its way")
+}
+
+func TestATapThatDecidesTellsTheDecision(t *testing.T) {
+	d := open(t, "broken/ack-before-force consensus", "cut p3 |", "p2 proposes Y")
+	for len(d.Stage.Messages) > 0 {
+		d.do("deliver", d.Stage.Messages[0].Key)
+	}
+	require.Contains(t, d.Sentence, "decides Y")
 }

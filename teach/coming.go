@@ -13,7 +13,8 @@ type Coming struct {
 	Text string   `json:"text"`
 	Kind string   `json:"kind"` // The style of a message, or "timer", "disk" or "plan".
 	Held bool     `json:"held,omitempty"`
-	Can  []string `json:"can,omitempty"` // The verbs of the orders that are possible.
+	Vain bool     `json:"vain,omitempty"` // It is a retransmission that cannot arrive.
+	Can  []string `json:"can,omitempty"`  // The verbs of the orders that are possible.
 }
 
 // mostComing is how many coming events a view lists.
@@ -27,7 +28,10 @@ func (r *Run) coming() (list []Coming, arrows []Arrow, folded int) {
 			folded++
 			continue
 		}
-		shown := Coming{"#" + strconv.Itoa(e.ID), c.say(describe(e)), string(e.Source), e.Held, r.verbs(e)}
+		shown := Coming{
+			Key: "#" + strconv.Itoa(e.ID), Text: c.say(describe(e)), Kind: string(e.Source),
+			Held: e.Held, Vain: r.isVain(e), Can: r.verbs(e),
+		}
 		a := Arrow{
 			Key: shown.Key, Begin: c.x(e.Cause), From: int(e.From), To: int(e.To),
 			Kind: c.kindOf(e.Message, e.Text()), Value: c.valueOf(e.Text(), e.Cause),

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/tooling/caption"
 	"paxon/sim"
 	"paxon/sim/tell"
 )
@@ -64,14 +65,67 @@ func (r *Run) latest(pattern string, since int) int {
 	return 0
 }
 
-// earliest is like latest, but finds the first such event.
-func (r *Run) earliest(pattern string, since int) int {
+// earliest finds the first event after since, up to the present one, that meets the pattern of a condition.
+// It is 0 if none does.
+func (r *Run) earliest(pattern string, since int) (event int, clause string) {
 	for event := since + 1; event <= r.At(); event++ {
-		if r.shows(event, pattern) {
-			return event
+		clauses, lines := r.Clauses(event), r.Of(event)
+		untraced := len(clauses) - len(lines) // The clause of a timer or a disk comes first.
+		for n, clause := range clauses {
+			if !matches(pattern, withoutRival(pattern, clause)) {
+				continue
+			}
+			if n < untraced || namesWhole(pattern, r.valuesIn(lines[n-untraced])) {
+				return event, clause
+			}
 		}
 	}
-	return 0
+	return 0, ""
+}
+
+// withoutRival cuts the higher round from the clause of an abort, unless the pattern asks for a reason.
+// Otherwise "aborts round 2" would match "aborts round 1 because of round 2".
+func withoutRival(pattern, clause string) string {
+	if !slices.Contains(tokens(pattern), "because") {
+		clause, _, _ = strings.Cut(clause, " because of round ")
+	}
+	return clause
+}
+
+// valuesIn lists the values in a line of the trace. Each message of a batch is one, and so is a whole state
+// of CASPaxos.
+func (r *Run) valuesIn(e sim.TraceEvent) (values []string) {
+	for text := e.Text; strings.Contains(text, `"`); {
+		text = text[strings.Index(text, `"`):]
+		quoted, err := strconv.QuotedPrefix(text)
+		if err != nil {
+			break
+		}
+		values, text = append(values, caption.Bare(quoted, len(quoted))), text[len(quoted):]
+	}
+	if r.kind.rewritable() {
+		return []string{strings.Join(values, " ")}
+	}
+	return values
+}
+
+// namesWhole says whether each word that a pattern takes from some values belongs to one that it has in full.
+func namesWhole(pattern string, values []string) bool {
+	wanted := tokens(pattern)
+	spaced := func(words []string) string { return " " + strings.Join(words, " ") + " " }
+	for _, word := range wanted {
+		inPart, inFull := false, false
+		for _, value := range values {
+			if matches(word, value) {
+				inPart = true
+				inFull = inFull || strings.Contains(spaced(wanted), spaced(tokens(value)))
+			}
+		}
+		if inPart && !inFull {
+			return false
+		}
+	}
+	return true
 }
 
 // check returns an error unless a condition holds for the events after since. docs/stories.md lists them.
@@ -91,13 +145,13 @@ func (r *Run) check(condition string, since int) error {
 			return fmt.Errorf("%s has not fallen", rest)
 		}
 	case "never":
-		if event := r.latest(rest, since); event > 0 {
+		if event, _ := r.earliest(rest, since); event > 0 {
 			return fmt.Errorf("%q has happened in event %d", rest, event)
 		}
 	case "within":
 		return r.within(rest, since)
 	default:
-		if r.latest(condition, since) == 0 {
+		if event, _ := r.earliest(condition, since); event == 0 {
 			return fmt.Errorf("%q has not happened", condition)
 		}
 	}

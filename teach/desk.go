@@ -183,7 +183,7 @@ func (d *Desk) show(r *Run) {
 	if !slices.Contains(d.branches, r) {
 		d.branches = append(d.branches, r)
 	}
-	if d.story.atTask() && !d.story.owns(r) && r.name != solutionBranch {
+	if d.story.atTask() && !d.story.owns(r) && !r.borrowed {
 		d.attempt = r
 	}
 	d.run = r
@@ -213,10 +213,11 @@ func (d *Desk) judge(v *Verdict) error {
 	return d.adopt(v.Sound, "a sound part")
 }
 
+// adopt opens a run that was made from the present one, as a new branch.
 func (d *Desk) adopt(fragment, name string) error {
 	r, err := d.Library.linked(fragment)
 	if r != nil {
-		r.name = name
+		r.name, r.borrowed = name, d.run.borrowed
 		d.show(r)
 	}
 	return err
@@ -244,6 +245,7 @@ func (d *Desk) order(line string) error {
 
 // deliver lets a message arrive. Until its receiver sends something, that process also gets its fsyncs and
 // the timers that are shorter. The stage shows neither, so the tap would seem to have no answer.
+// A message that ends a call has its answer, which stays the last event.
 func (d *Desk) deliver(key string) error {
 	from := d.run.At()
 	if err := d.order("now " + key); err != nil {
@@ -258,7 +260,7 @@ func (d *Desk) deliver(key string) error {
 			return own && c.To == to && !c.Held && !c.Blocked
 		})
 		sent := slices.ContainsFunc(coming, func(c sim.Coming) bool { return travels(c) && c.Cause > from })
-		if n < 0 || sent {
+		if n < 0 || sent || r.endsCall() {
 			break
 		}
 		if err := r.Do(r.session.Aim(sim.ActNow, coming[n])); err != nil {
@@ -266,6 +268,13 @@ func (d *Desk) deliver(key string) error {
 		}
 	}
 	return nil
+}
+
+// endsCall says whether the present column has the outcome of a call, in a run without a log.
+func (r *Run) endsCall() bool {
+	c := r.chart()
+	hasCalls := r.setting.Level == sim.LevelRegister || r.setting.Level == sim.LevelConsensus
+	return hasCalls && c.columns[c.of[r.At()]].notable
 }
 
 func (d *Desk) solve() error {

@@ -23,9 +23,14 @@ type File struct {
 var errEmptyRun = errors.New("nothing has happened yet, so there is nothing to draw: " +
 	"let the run go on first, or export this moment as a slide")
 
-// export makes files of the run up to the present event.
+// export makes files of the run up to the present event, or up to the violation that the page announces.
+// Only the single slide always has the present moment.
 func (d *Desk) export(kind string) ([]File, error) {
 	r, out := d.run, &strings.Builder{}
+	if fall := d.fall(); fall != nil && fall.Event > r.At() && kind != "slide" {
+		defer r.Seek(r.At())
+		r.Seek(fall.Event)
+	}
 	o := draw.DefaultOptions()
 	o.Words, o.Height = r.style.words, 0
 	if d.style.unfolded {
@@ -152,12 +157,12 @@ func (r *Run) draft() string {
 	fmt.Fprintf(&b, "# A run of %s\n\nA run that was made on the teaching page.\n\n", r.subject.Variant.Name)
 	b.WriteString("## The beginning\n\nNothing has happened yet.\n")
 	c, before := r.chart(), 0
-	for n, o := range c.columns[1 : c.of[r.At()]+1] {
+	for _, o := range c.columns[1 : c.of[r.At()]+1] {
 		clauses := r.Clauses(o.first)
 		if len(clauses) == 0 || r.turns[o.first].coming.ToSelf() && r.style.unfolded {
 			continue
 		}
-		fmt.Fprintf(&b, "\n## Step %d\n\n%s\n\n", n+1, r.sentence(min(o.last, r.At())))
+		fmt.Fprintf(&b, "\n## Event %d\n\n%s\n\n", o.first, r.sentence(min(o.last, r.At())))
 		for event := before + 1; event <= o.first; event++ { // Folded events may read the same.
 			if r.shows(event, clauses[0]) {
 				fmt.Fprintf(&b, "    until: %s\n", clauses[0])

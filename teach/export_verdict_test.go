@@ -47,12 +47,26 @@ func TestAnExportNamesThePropertyThatThePageShows(t *testing.T) {
 	require.Equal(t, sim.WriteCommit, s.Play(v, nil).Violation.Property, "the named one holds")
 }
 
-func TestAnExportOfARewoundRunNamesOnlyWhatHasFallen(t *testing.T) {
+func TestAnExportOfARewoundRunReachesTheViolationThatThePageAnnounces(t *testing.T) {
 	d := found(t)
-	d.ask(teach.Request{Op: "seek", Number: d.Event - 1})
-	require.Equal(t, sim.WriteCommit, d.exportedSchedule().Property)
-	requireFalls(t, d.exportedSchedule())
+	kinds := []string{"diagram", "slides", "schedule", "test", "story", "trace", "shiviz"}
+	whole := map[string][]teach.File{}
+	for _, kind := range kinds {
+		whole[kind] = d.do("export", kind).Files
+	}
+	d.ask(teach.Request{Op: "seek", Number: d.Fall.Moments[0].Event})
+	require.Less(t, d.Event, d.Seen)
+	address := d.do("link", "").Link
+	for _, kind := range kinds {
+		require.Equal(t, whole[kind], d.do("export", kind).Files, kind)
+	}
+	require.NotContains(t, wordsOn(d.do("export", "slide").Files[0]), "has fallen")
+	require.Equal(t, address, d.do("link", "").Link, "the page stays at its moment")
+}
 
+func TestAnExportOfARewoundRunWithoutAViolationEndsAtThePresent(t *testing.T) {
+	d := open(t, "paxos consensus", "p1 proposes X", "...")
 	d.ask(teach.Request{Op: "seek", Number: 1})
 	require.Empty(t, d.exportedSchedule().Property)
+	require.Equal(t, 1, d.exportedSchedule().Events)
 }

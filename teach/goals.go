@@ -62,7 +62,7 @@ func (r *Run) reachedAt(goals []string, since int) (reached int) {
 		if ordered {
 			after = max(since, reached)
 		}
-		event := r.earliest(pattern, after)
+		event, _ := r.earliest(pattern, after)
 		if event == 0 {
 			return 0
 		}
@@ -91,13 +91,8 @@ func (r *Run) spoiler(condition string, since int, broken error) (event int, why
 		short, _ := Promise(p.Property)
 		return p.Event, fmt.Sprintf("“%s” has fallen: %s", short, r.sentence(p.Event))
 	case "never":
-		for event = since + 1; event <= r.At(); event++ {
-			for _, clause := range r.Clauses(event) {
-				if matches(pattern, clause) {
-					return event, r.plainly("Spoiled: " + clause + ".")
-				}
-			}
-		}
+		event, clause := r.earliest(pattern, since)
+		return event, r.plainly("Spoiled: " + clause + ".")
 	}
 	return 0, "Spoiled by " + broken.Error() + "."
 }
@@ -107,9 +102,7 @@ func (d *Desk) again() error {
 	if !d.story.atTask() {
 		return errors.New("there is no task: go to the end of a story")
 	}
-	d.branches = slices.DeleteFunc(d.branches, func(r *Run) bool {
-		return r == d.attempt || r.name == solutionBranch
-	})
+	d.branches = slices.DeleteFunc(d.branches, func(r *Run) bool { return r == d.attempt || r.borrowed })
 	d.turnTo(d.story.step)
 	return nil
 }

@@ -21,6 +21,8 @@ type Run struct {
 	session *sim.Session
 	setting sim.Schedule // As it was opened, for the fields that no intervention changes.
 	name    string       // Of its branch.
+	// borrowed says that the run is the shown solution of a task, or continues it. It earns nothing.
+	borrowed bool
 
 	trace []sim.TraceEvent
 	turns []turn // By event. The first one has the starts of the processes.
@@ -139,9 +141,7 @@ func (r *Run) record(done int) {
 	if len(s.Done()) > done {
 		t.hand = &s.Done()[done]
 	}
-	if c := t.coming; c.Name == sim.Retransmission && c.From != 0 {
-		t.vain = !w.Host(c.From).Up() || w.Broken(c.To, c.From)
-	}
+	t.vain = r.isVain(t.coming)
 	for _, e := range r.trace[r.turns[r.seen()].end:] {
 		if e.Event == "violation" {
 			r.fall = r.gravest()
@@ -154,6 +154,12 @@ func (r *Run) record(done int) {
 		}
 	}
 	r.turns = append(r.turns, t)
+}
+
+// isVain says whether an event is a retransmission that cannot arrive at present.
+func (r *Run) isVain(c sim.Coming) bool {
+	w := r.session.World()
+	return c.Name == sim.Retransmission && c.From != 0 && (!w.Host(c.From).Up() || w.Broken(c.To, c.From))
 }
 
 // Do makes an intervention the next event. Events that were seen beyond the present one are forgotten.
@@ -185,7 +191,7 @@ func (r *Run) cut() {
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
 		subject: r.subject, kind: r.kind, promises: r.promises, style: r.style, fall: r.gravest(),
-		reasons: map[string]tell.Reason{}, pause: r.pause,
+		reasons: map[string]tell.Reason{}, pause: r.pause, borrowed: r.borrowed,
 		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}
 	f.open(r.session.Schedule())

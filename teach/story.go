@@ -134,7 +134,7 @@ func (t Task) attempt(scenes []Scene) *Run {
 // solved is the run of the task's solution.
 func (t Task) solved(scenes []Scene) (*Run, error) {
 	r := t.attempt(scenes)
-	r.name = solutionBranch
+	r.name, r.borrowed = solutionBranch, true
 	for _, order := range t.Solution {
 		if err := r.Order(order); err != nil {
 			return nil, fmt.Errorf("%s: %w", order, err)

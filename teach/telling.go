@@ -190,7 +190,11 @@ func (d *Desk) assess(shown *Telling) {
 	}
 	shown.Goals = t.Task.goals(t.scenes, d.run)
 	shown.Lost = t.Task.deadEnd(t.scenes, d.run)
-	if t.Task.disqualified(t.scenes, d.run) != nil {
+	copied := d.run.borrowed && d.run.name != solutionBranch
+	if copied {
+		shown.Solved, shown.Lost = false, "It continues the shown solution, which earns nothing."
+	}
+	if copied || t.Task.disqualified(t.scenes, d.run) != nil {
 		for n, goal := range shown.Goals {
 			shown.Goals[n] = scene.Goal{Text: goal.Text, State: "open"}
 		}

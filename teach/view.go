@@ -76,11 +76,7 @@ func (d *Desk) view() *View {
 		v.Judged, v.Recorded, v.Step = true, r.subject.Recorded, r.step(d.content.Verdict.Events)
 	}
 	var marked []int
-	fall := r.fall
-	if d.story.owns(r) { // A story keeps its end to itself.
-		fall = r.gravest()
-	}
-	if fall != nil {
+	if fall := d.fall(); fall != nil {
 		v.Fall = new(r.worded(*fall))
 		for _, m := range v.Fall.Moments {
 			marked = append(marked, m.Event)
@@ -111,6 +107,14 @@ func (d *Desk) view() *View {
 	v.Picture.Arrows = append(v.Picture.Arrows, inFlight...)
 	d.setStage(v, marked)
 	return v
+}
+
+// fall is the violation that the page shows, which may lie after the present event. It is nil for none.
+func (d *Desk) fall() *sim.Property {
+	if d.story.owns(d.run) { // A story keeps its end to itself.
+		return d.run.gravest()
+	}
+	return d.run.fall
 }
 
 // setStage adds the stage and its panels to a view that has its cards.
