@@ -34,5 +34,14 @@
       found.push("the panels scroll");
     }
   }
+  for (const e of all(".algorithm .unfold")) {
+    const text = (of) => {
+      const range = document.createRange();
+      range.selectNodeContents(of);
+      return [...range.getClientRects()];
+    };
+    const lines = all(".algorithm .eyebrow, .algorithm li span").flatMap(text);
+    if (lines.some((line) => shared(line, text(e)[0]) > 2)) found.push(`${name(e)} lies on a rule`);
+  }
   return found;
 }

@@ -172,3 +172,28 @@ func TestAStoryAndAChapterResume(t *testing.T) {
 	require.Contains(t, moved, "moves=")
 	require.Equal(t, moved, p.hash())
 }
+
+func TestAReloadKeepsTheLastMoveTheAttemptAndTheAnswerOfAStory(t *testing.T) {
+	p := open(t, laptop, site+"#"+firstTask)
+	p.tap("[data-node=p2]", "next")
+	before := p.shown()
+	p.refresh()
+	require.Equal(t, before, p.shown())
+
+	p.tap("Previous sentence")
+	p.refresh()
+	p.tap("Continue")
+	require.Equal(t, before, p.shown())
+
+	p.visit("story=no-failure&step=3")
+	p.tap("One")
+	p.refresh()
+	require.Contains(t, p.text(".why"), "Right.")
+}
+
+func TestTheMapPointsToTheStoryThatWasBegun(t *testing.T) {
+	p := open(t, notebook, site+"#story=winter&step=2")
+	p.tap("Stories", "Resume the story")
+	p.says(".story h2", " 2/")
+	require.Contains(t, p.hash(), "story=winter")
+}

@@ -106,3 +106,49 @@ func TestAStageGrowsForTallCards(t *testing.T) {
 	require.Contains(t, p.text("[data-node=p5]"), "answered")
 	assert.Empty(t, eval[[]string](p, coveredCards))
 }
+
+func TestTheFocusStaysInAStory(t *testing.T) {
+	p := open(t, laptop, site+"#story=cas-change&step=6")
+	focused := func() string {
+		eval[bool](p, frames)
+		return eval[string](p, "document.activeElement.id || document.activeElement.className")
+	}
+	require.Equal(t, "banner-title", focused())
+	for _, vanishing := range []string{".onward", "[data-hint]"} {
+		p.enter(vanishing)
+		require.Equal(t, "banner-title", focused(), vanishing)
+	}
+	p.tap("Initialise Y", "Let p3 initialise")
+	for p.text(".solved") == "" {
+		p.enter("button[data-message]")
+	}
+	require.Contains(t, focused(), "beyond")
+}
+
+func TestARunWithoutAQuorumDoesNotAskForNext(t *testing.T) {
+	p := open(t, laptop, site+"#"+firstTask)
+	p.tap("[data-node=p3]", "Cut or mend", "Cut p2 off", "Run until")
+	require.Contains(t, p.text(".dead-end"), "needs a majority")
+	require.NotContains(t, p.text(".gestures"), "next")
+}
+
+func TestLearnLeadsToTheLabsAndAPhonesMenuCloses(t *testing.T) {
+	p := open(t, smallPhone, site+"#learn=end")
+	p.tap("Write Paxos yourself")
+	p.says("dialog", "paxon lab start 1")
+	p.visit("living")
+	p.tap("Menu", "Help")
+	require.Contains(t, p.text("dialog"), "the log of a server")
+	p.tap("Close")
+	require.Empty(t, p.text(".tools.expanded"))
+}
+
+func TestWorkDoesNotStartAPausedRun(t *testing.T) {
+	p := open(t, laptop, site+"#run=paxos&level=consensus")
+	p.tap(".work", "Pause")
+	for p.text("[data-message]") != "" {
+		p.tap("next")
+	}
+	p.tap(".work")
+	require.Equal(t, "Play", eval[string](p, `document.querySelector(".player button").ariaLabel`))
+}

@@ -1,7 +1,7 @@
 // The text above the lanes: a step of a story, or the verdict of a lab.
 
-import { useState } from "preact/hooks";
-import { lecture, screenBefore, slidesAfter } from "./address";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { embedded, inLecture } from "./address";
 import { enter } from "./doors";
 import { served } from "./engine";
 import { FreePlay } from "./free";
@@ -10,7 +10,20 @@ import { Need } from "./needs";
 import { solutionOf, storyProgress } from "./place";
 import { notes } from "./settings";
 import { Goals, Words } from "./stage";
-import { answered, asking, content, leave, nextStory, revealed, seek, send, tell, turn, view } from "./state";
+import {
+  answer,
+  answered,
+  asking,
+  content,
+  leave,
+  nextStory,
+  revealed,
+  seek,
+  send,
+  tell,
+  turn,
+  view,
+} from "./state";
 import type { Answer, Telling, Verdict } from "./types";
 import { Button, Prose } from "./widgets";
 
@@ -19,15 +32,7 @@ function Answers({ answers }: { answers: Answer[] }) {
   return (
     <>
       {answers.map((a, n) => (
-        <Button
-          key={a.text}
-          class="answer"
-          aria-pressed={a === chosen}
-          onClick={() => {
-            answered.value = n;
-            revealed.value = false;
-          }}
-        >
+        <Button key={a.text} class="answer" aria-pressed={a === chosen} onClick={() => answer(n)}>
           <Words text={a.text} values={view.value.values} plain />
         </Button>
       ))}
@@ -47,8 +52,17 @@ function Answers({ answers }: { answers: Answer[] }) {
   );
 }
 
+/** A button that has gone takes the focus with it. The heading of the step then gets it. */
+function useFocusAfter(...changes: unknown[]) {
+  useLayoutEffect(() => {
+    if (document.activeElement !== document.body || embedded) return;
+    document.getElementById("banner-title")?.focus({ preventScroll: true });
+  }, changes);
+}
+
 function Task({ story }: { story: Telling }) {
   const [taken, setTaken] = useState(0);
+  useFocusAfter(taken, story.solving);
   const { goals, hints = [], solved, earned, lost, solving, solvable, how } = story;
   const spoiled = goals?.some((goal) => goal.state === "spoiled");
   const own = solutionOf(story.name);
@@ -92,19 +106,21 @@ function Task({ story }: { story: Telling }) {
 
 /** The way out of a task. It takes the place of Continue, so it ignores the second half of a double click. */
 function Beyond({ story }: { story: Telling }) {
-  const slides = slidesAfter(story.name);
+  const around = inLecture(story.name);
   const next = nextStory();
   const finished = story.solved || !story.goals;
   const go = (event: MouseEvent) => {
     if (event.detail > 1) return;
     if (story.earned || !story.goals) storyProgress.close(story.name);
-    if (slides) turn(1);
+    if (around) turn(1);
     else if (next) tell(next);
     else enter("playground");
   };
+  const slides = around?.next?.slides;
+  const last = around ? !around.next && "End the lecture" : !next && "To the map";
   return (
-    <Button class={finished && !slides ? "main" : ""} onClick={go}>
-      {slides ? "Next slide" : next ? "Next story" : "To the map"}
+    <Button class={finished && !slides ? "main beyond" : "beyond"} onClick={go}>
+      {last || (slides ? "Next slide" : "Next story")}
     </Button>
   );
 }
@@ -128,10 +144,12 @@ function Onward({ story }: { story: Telling }) {
 function Step({ story }: { story: Telling }) {
   const task = story.step === story.steps;
   const heading = task ? "Now you" : story.heading;
-  const part = story.step === 1 ? lecture.value?.parts.find((p) => p.story === story.name) : undefined;
+  const around = inLecture(story.name);
+  const part = story.step === 1 ? around?.part : undefined;
+  useFocusAfter(story.name, task);
   return (
     <section class="banner story" aria-labelledby="banner-title">
-      <h2 id="banner-title" class="eyebrow">
+      <h2 id="banner-title" class="eyebrow" tabIndex={-1}>
         <span class="title">{story.title} · </span>
         {story.step}/{story.steps}
         {heading && <b> · {heading}</b>}
@@ -153,7 +171,7 @@ function Step({ story }: { story: Telling }) {
       <div class="row turns">
         <Button
           aria-label="Previous sentence"
-          disabled={story.step === 1 && !screenBefore(story.name)}
+          disabled={story.step === 1 && !around?.before}
           onClick={() => turn(-1)}
         >
           ‹

@@ -44,9 +44,11 @@ export async function follow(hash: string) {
   await started;
 }
 
+/** Goes through a door. The promise ends when the engine has loaded, if the place needs it. */
 export function enter(name: Door) {
   const hash = name === "playground" ? "#map" : `#${name}`;
   if (location.hash !== hash) push(hash);
-  follow(hash);
+  const entered = follow(hash);
   scrollTo(0, 0);
+  return entered;
 }

@@ -3,7 +3,7 @@
 import { downloadZip } from "client-zip";
 import { framed, frameOf } from "./address";
 import { served } from "./engine";
-import { address, leave, notice, recorded, send } from "./state";
+import { address, leave, notice, recorded, send, view } from "./state";
 import { Button, Form, show } from "./widgets";
 
 const report = (text: unknown) => {
@@ -67,8 +67,10 @@ const kinds: [kind: string, title: string, ...formats: string[]][] = [
 const ofRecording = ["diagram", "trace", "shiviz"];
 
 export function showExports() {
+  const { fall, properties } = view.value;
+  const toCome = fall && !properties.some((p) => p.name === fall.name && p.standing === "fallen");
   show(
-    "Export the run up to now",
+    toCome ? "Export the run up to the violation" : "Export the run up to now",
     <ul class="list exports">
       {kinds
         .filter(([kind]) => !recorded.value || ofRecording.includes(kind))

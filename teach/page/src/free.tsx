@@ -3,7 +3,7 @@
 import type { ComponentChild } from "preact";
 import { useState } from "preact/hooks";
 import { Words } from "./stage";
-import { compositions, leave, offered, order, play, view } from "./state";
+import { compositions, leave, offered, order, paused, play, view } from "./state";
 import type { Composition } from "./types";
 import { Button, Choice, show } from "./widgets";
 
@@ -81,7 +81,7 @@ function Work() {
   if (!call || !card) return null;
   const start = () => {
     order(`${card.name} ${call.Name}s ${JSON.stringify(value)}`);
-    if (!stage.messages) play(false);
+    if (!stage.messages && !paused.value) play(false);
   };
   return (
     <Button class={seen === 0 ? "main work" : "work"} onClick={start}>

@@ -1,6 +1,6 @@
 // The doors, the menus and the settings.
 
-import { useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { type Door, door, enter } from "./doors";
 import { showExports, showLink } from "./exports";
 import { showLabs } from "./labs";
@@ -42,6 +42,12 @@ function Tools() {
   const present = () => {
     presenter.value = true;
   };
+  const menu = useRef<HTMLButtonElement>(null);
+  const choose = (act: () => void) => {
+    if (expanded) menu.current?.focus(); // A sheet returns the focus there.
+    setExpanded(false);
+    act();
+  };
   const running = place.value === "run";
   const tools: [caption: string, offered: unknown, act: () => void][] = [
     ["Stories", running && content.stories, () => enter("playground")],
@@ -54,19 +60,21 @@ function Tools() {
   ];
   return (
     <>
-      <Button
+      <button
+        type="button"
+        ref={menu}
         class="menu quiet"
         aria-label="Menu"
         aria-expanded={expanded}
         onClick={() => setExpanded(!expanded)}
       >
         ☰
-      </Button>
+      </button>
       <div class={`tools row ${expanded ? "expanded" : ""}`}>
         {tools.map(
           ([caption, offered, act]) =>
             offered && (
-              <Button key={caption} class="quiet" onClick={act}>
+              <Button key={caption} class="quiet" onClick={() => choose(act)}>
                 {caption}
               </Button>
             ),

@@ -58,7 +58,9 @@ function Station(props: {
 
 export function Stories() {
   const { stories = [] } = content;
-  const next = stories.find((s) => !isDone(s));
+  const undone = stories.filter((s) => !isDone(s));
+  const begun = undone.find((s) => s.name === storyProgress.last() && storyProgress.placeIn(s.name));
+  const next = begun ?? undone[0];
   const [open, setOpen] = useState((next ?? stories[0])?.group);
   return (
     <div class="door map">
@@ -66,7 +68,7 @@ export function Stories() {
       <div class="ways">
         {next && (
           <section class="panel" aria-labelledby="way-story">
-            <p class="eyebrow">{stories.some(isDone) ? "Go on here" : "Start here"}</p>
+            <p class="eyebrow">{begun || stories.some(isDone) ? "Go on here" : "Start here"}</p>
             <h2 id="way-story">{worded(next.title)}</h2>
             <p>A story plays a real run, asks what comes next, and ends with a task.</p>
             <Button class="main" onClick={() => begin(next)}>

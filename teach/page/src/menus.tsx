@@ -1,5 +1,7 @@
 // The sheet that lists signs and keys.
 
+import { hasNotes } from "./address";
+import { place } from "./place";
 import { recorded } from "./state";
 import { Sections, show } from "./widgets";
 
@@ -18,7 +20,7 @@ const keys = [
   ["1 to 9, then C, R, B, Enter", "choose a process; crash it, recover it, give it work, open it"],
   ["X", "cut links; or drag from lane to lane"],
   ["?", "explain the chosen event or process, or else the properties"],
-  ["A, N", "the right answer, the teacher's notes"],
+  hasNotes ? ["A, N", "the right answer, the teacher's notes"] : ["A", "the right answer"],
   ["P, S, F", "presenter, stories, find it for me"],
 ];
 
@@ -54,19 +56,27 @@ const ofRecording = [
   { title: "Keys", head: ["key", "action"], rows: [0, 3, 4].map((n) => keys[n] ?? []) },
 ];
 
+const living = [
+  ["a server in the ring", "a tap crashes it, or restarts it"],
+  ["a dot between two servers", "a message in flight; heartbeats are not drawn"],
+  ["a row of cells", "the log of a server"],
+  [
+    "a dashed cell, a filled cell",
+    "an entry that the server has accepted, and one that it knows to be decided",
+  ],
+  ["a colour", "the ballot or the term; each leader has its own"],
+  ["Multi-Paxos, Raft", "the two clusters; a tap on a server acts on both"],
+];
+
+const ofLiving = [{ title: "The living log", head: ["sign", "meaning"], rows: living }];
+
+const ofRun = [
+  { title: "The stage", head: ["sign", "meaning"], rows: stage },
+  { title: "Every event", head: ["sign", "meaning"], rows: signs },
+  { title: "Keys", head: ["key", "action"], rows: keys },
+];
+
 export function showHelp() {
-  show(
-    "Help",
-    <Sections
-      sections={
-        recorded.value
-          ? ofRecording
-          : [
-              { title: "The stage", head: ["sign", "meaning"], rows: stage },
-              { title: "Every event", head: ["sign", "meaning"], rows: signs },
-              { title: "Keys", head: ["key", "action"], rows: keys },
-            ]
-      }
-    />,
-  );
+  const ofThisRun = recorded.value ? ofRecording : ofRun;
+  show("Help", <Sections sections={place.value === "living" ? ofLiving : ofThisRun} />);
 }

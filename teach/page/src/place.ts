@@ -9,16 +9,28 @@ export const place = signal<"learn" | "map" | "living" | "run" | "teach">("learn
 
 let timer = 0;
 
-/** Makes the address say what is on the screen. */
-export function mark(address: string) {
+/** Makes the address say what is on the screen. What is kept beside it survives a reload, but is in no link. */
+export function mark(address: string, kept: unknown = null) {
   cancelMark();
-  history.replaceState(null, "", address);
+  history.replaceState(kept, "", address);
 }
 
-/** Is mark for a run, which may change more often than browsers let an address change. */
-export function markSoon(address: () => string) {
+/** Puts off the mark of a run, which may change more often than browsers let an address change. */
+export function markSoon(act: () => void) {
   cancelMark();
-  timer = setTimeout(() => place.value === "run" && mark(address()), 350);
+  timer = setTimeout(() => place.value === "run" && act(), 350);
+}
+
+/** The times of the latest marks that were not put off. */
+let prompt: number[] = [];
+
+/** Is markSoon, but waits only while the marks come as fast as from a key that is held down. */
+export function markPromptly(act: () => void) {
+  const [most, period] = [20, 10_000];
+  prompt = prompt.filter((time) => time > performance.now() - period);
+  if (prompt.length >= most) return markSoon(act);
+  prompt.push(performance.now());
+  act();
 }
 
 export const cancelMark = () => clearTimeout(timer);
@@ -36,7 +48,12 @@ function progress(kind: string, ticksKey: string) {
     },
     /** The fragment at which the student has left it. It is empty if there is nothing to resume. */
     placeIn: (name: string) => stored(`${kind}.${name}.place`),
-    keep: (name: string, fragment: string) => store(`${kind}.${name}.place`, fragment),
+    keep(name: string, fragment: string) {
+      store(`${kind}.${name}.place`, fragment);
+      store(`${kind}.last`, name);
+    },
+    /** The name of the one that was open last. */
+    last: () => stored(`${kind}.last`),
     /** The next visit begins anew. */
     close: (name: string) => store(`${kind}.${name}.place`, ""),
   };

@@ -1,5 +1,6 @@
 // The screen of a run: the stage with its panels and its record, or the lanes with every event.
 
+import { signal } from "@preact/signals";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Banner } from "./banner";
 import { Cards } from "./cards";
@@ -15,11 +16,26 @@ import { beat, commit, detailed, jumped, order, playing, recorded, selected, she
 import type { Record } from "./types";
 import { Button, Notice, show } from "./widgets";
 
-function Sentence() {
+/** Whether a media query matches, also after the device has been turned. */
+function matching(query: string) {
+  const list = matchMedia(query);
+  const matches = signal(list.matches);
+  list.addEventListener("change", () => {
+    matches.value = list.matches;
+  });
+  return matches;
+}
+
+// These are as in run.css. Both pages may scroll, and only a screen reader gets a phone's sentence.
+const phone = matching("(width < 760px), (height < 500px)");
+const low = matching("(height < 700px)");
+
+/** The words of a plain one take no taps. */
+function Sentence({ plain }: { plain?: boolean }) {
   const { sentence, values, event, story } = view.value;
   return (
     <p class="sentence" aria-live={playing.value ? "off" : "polite"}>
-      {(event > 0 || !story) && <Words text={sentence} values={values} />}
+      {(event > 0 || !story) && <Words text={sentence} values={values} plain={plain} />}
     </p>
   );
 }
@@ -123,9 +139,6 @@ function Panels() {
   );
 }
 
-/** A phone, as in run.css. Its page scrolls. */
-const narrow = matchMedia("(width < 760px)");
-
 /** A crash by a tap loses the writes in flight. */
 function strike(name: string) {
   const card = view.value.cards.find((c) => c.name === name);
@@ -149,18 +162,24 @@ function Details() {
 
 /** What a student can do next. */
 function gestures(): string {
-  const { stage, coming } = view.value;
+  const { stage, coming, story } = view.value;
   if (stage.messages) return "Tap a message to deliver it, its ✕ to lose it, and a process to crash it.";
-  if (coming?.some((c) => !c.held)) return "No message is in flight. Press “next” to let time pass.";
+  if (story?.lost) return "No message is in flight. Press “Again” to begin anew.";
+  if (coming?.some((c) => !c.held && !c.vain))
+    return "No message is in flight. Press “next” to let time pass.";
   return "No message is in flight. Give a process work, or tap it to crash or restart it.";
 }
 
-/** A message that a key has delivered or lost takes the focus with it. The next message gets it, or "next". */
+/**
+ * A message that a key has delivered or lost takes the focus with it. The next message gets it, or "next".
+ * Once the task is solved, the way on gets it.
+ */
 function useKeptFocus() {
   const keyed = useRef(false);
   useLayoutEffect(() => {
     if (keyed.current && document.activeElement === document.body) {
-      document.querySelector<HTMLElement>("button[data-message], .transport .next")?.focus();
+      const next = view.value.story?.solved ? ".beyond" : "button[data-message], .transport .next";
+      document.querySelector<HTMLElement>(next)?.focus();
     }
     keyed.current = false;
   }, [view.value]);
@@ -180,7 +199,7 @@ function Theatre() {
         <Stage
           key={story?.name}
           scene={stage}
-          grows={narrow.matches}
+          grows={phone.value || low.value}
           still={jumped.value}
           chosen={selected.value}
           onNode={strike}
@@ -195,7 +214,7 @@ function Theatre() {
           Details
         </Button>
         {!told && <p class="gestures">{gestures()}</p>}
-        <Sentence />
+        <Sentence plain={phone.value} />
         <RecordView record={record} />
       </div>
       <Panels />

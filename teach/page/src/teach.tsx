@@ -1,7 +1,6 @@
 // The door Teach: plans, files to print, labs, and ways to share.
 
-import { useState } from "preact/hooks";
-import { beginningAt, embedded, framed, frameOf, presenting } from "./address";
+import { embedded, framed, frameOf, hasNotes, plan, presenting } from "./address";
 import { followed } from "./doors";
 import { showLabs } from "./labs";
 import { place } from "./place";
@@ -10,25 +9,10 @@ import { address, content, view, worded } from "./state";
 import type { Lecture, Part } from "./types";
 import { Button } from "./widgets";
 
-const topics: Record<string, string> = {
-  problem: "The problem",
-  algorithm: "The algorithm",
-  proof: "The proof",
-  log: "The log",
-  living: "A living log",
-  raft: "Multi-Paxos and Raft",
-  parts: "The parts",
-  summary: "Summary",
-  pause: "Pause",
-  "cas-idea": "What CAS means",
-  "cas-algorithm": "The rules of CASPaxos",
-  "cas-summary": "Summary of CASPaxos",
-};
-
 const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 const length = (parts: Part[]) => parts.reduce((sum, p) => sum + p.minutes, 0);
 const titleOf = (part: Part) =>
-  worded(content.stories?.find((s) => s.name === part.story)?.title) || topics[part.slides ?? ""];
+  worded(content.stories?.find((s) => s.name === part.story)?.title) || part.title;
 
 function Plan({ lecture }: { lecture: Lecture }) {
   const facts = [
@@ -51,22 +35,17 @@ function Plan({ lecture }: { lecture: Lecture }) {
           Present the lecture
         </Button>
         <p class="muted">
-          Space or a clicker goes on. A shows the answer, N your notes, and P leaves the presenter's view.
+          Space or a clicker goes on. A shows the answer, {hasNotes && "N your notes, "}and P leaves the
+          presenter's view.
         </p>
       </div>
       <ol class="panel" aria-label={lecture.title}>
         {lecture.parts.map((part, n) => (
           <li key={n}>
             <span class="muted">{clock(length(lecture.parts.slice(0, n)))}</span>
-            {part.story ? (
-              <a class="part" href={beginningAt(lecture, n)}>
-                {titleOf(part)}
-              </a>
-            ) : (
-              <a class="part" href={presenting(lecture, n)}>
-                <b>{titleOf(part)}</b>
-              </a>
-            )}
+            <a class="part" href={presenting(lecture, n)}>
+              {part.story ? titleOf(part) : <b>{titleOf(part)}</b>}
+            </a>
             {part.page && (
               <a class="muted" href={`${lecture.pdf}#page=${part.page}`} target="_blank" rel="noopener">
                 slide {part.page}
@@ -79,8 +58,10 @@ function Plan({ lecture }: { lecture: Lecture }) {
   );
 }
 
-function Plans(props: { lectures: Lecture[]; chosen?: Lecture; choose: (name?: string) => void }) {
-  const { lectures, chosen, choose } = props;
+function Plans({ lectures, chosen }: { lectures: Lecture[]; chosen?: Lecture }) {
+  const choose = (name?: string) => {
+    plan.value = name;
+  };
   return (
     <section aria-labelledby="teach-plans">
       <h2 id="teach-plans">A plan</h2>
@@ -141,7 +122,6 @@ function slideOf(text: string | null): number {
 }
 
 export function Teach() {
-  const [name, choose] = useState(content.lecture?.name);
   const fields = new URLSearchParams(followed.value.hash);
   const lecture = content.lectures?.find((l) => (l.name ?? "") === fields.get("lecture"));
   const n = Number(fields.get("part")) - 1;
@@ -150,7 +130,7 @@ export function Teach() {
     const first = slideOf(fields.get("slide"));
     return <Present key={followed.value} lecture={lecture} n={n} title={titleOf(part) ?? ""} first={first} />;
   }
-  const chosen = content.lectures?.find((l) => l.name === name);
+  const chosen = content.lectures?.find((l) => l.name === plan.value);
   const papers = chosen?.papers ?? content.papers;
   return (
     <div class="door teach">
@@ -165,7 +145,7 @@ export function Teach() {
           ))}
         </ul>
       )}
-      {content.lectures && <Plans lectures={content.lectures} chosen={chosen} choose={choose} />}
+      {content.lectures && <Plans lectures={content.lectures} chosen={chosen} />}
       <Sharing />
     </div>
   );

@@ -182,6 +182,7 @@ export interface Coming {
   text: string;
   kind: string;
   held?: boolean;
+  vain?: boolean;
   can?: string[];
 }
 export interface Property {
@@ -258,6 +259,7 @@ export interface Task {
   goals?: string[];
 }
 export interface Story {
+  steps?: { notes?: string }[];
   task: Task;
   name: string;
   title: string;
@@ -278,6 +280,7 @@ export interface Lecture {
 export interface Part {
   story: string;
   slides?: string;
+  title?: string;
   page?: number;
   minutes: number;
   notes?: string;

@@ -1,6 +1,7 @@
 // The screen after the last chapter: all rules, and where to go on.
 
 import { enter } from "../doors";
+import { showLabs } from "../labs";
 import { content, worded } from "../state";
 import { Button } from "../widgets";
 import { chapters, done } from "./course";
@@ -8,6 +9,11 @@ import { Links } from "./parts";
 import { Contents, Heading } from "./screen";
 
 const further = ["figure-19", "winter"];
+
+const ToLabs = () =>
+  content.labs && (
+    <Button onClick={() => enter("playground").then(showLabs)}>Write Paxos yourself: the labs</Button>
+  );
 
 /** The end, for a student who has left chapters out. */
 function Unfinished() {
@@ -21,6 +27,7 @@ function Unfinished() {
         <div class="panel">
           <Contents caption={(c) => c.title} />
         </div>
+        <ToLabs />
       </div>
     </div>
   );
@@ -56,6 +63,7 @@ export function End() {
         <Button class="main" onClick={() => enter("playground")}>
           Open the playground
         </Button>
+        <ToLabs />
       </div>
     </div>
   );

@@ -176,7 +176,7 @@ export function Play(props: Props) {
           )}
           <Button
             class="quiet"
-            disabled={!moves.length}
+            aria-disabled={!moves.length}
             onClick={() => change(attempt(chapter, moves.slice(0, -1)))}
           >
             Undo

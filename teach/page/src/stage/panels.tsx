@@ -96,8 +96,8 @@ export function Algorithm(props: { lines: Line[]; title?: string; children?: Com
   };
   return (
     <section class="algorithm" aria-label={title}>
-      <p class="eyebrow">{title}</p>
       {children}
+      <p class="eyebrow">{title}</p>
       <ol>
         {lines.map((line, n) => (
           <li key={n} class={rank(line, n)}>
