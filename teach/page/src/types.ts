@@ -258,8 +258,11 @@ export interface Content {
 export interface Task {
   goals?: string[];
 }
+export interface Step {
+  notes?: string;
+}
 export interface Story {
-  steps?: { notes?: string }[];
+  steps?: Step[];
   task: Task;
   name: string;
   title: string;
