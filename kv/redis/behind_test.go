@@ -82,3 +82,13 @@ func TestTrackingBeginsWithinAPipelineOfTransactions(t *testing.T) {
 	rest, _ := in.ReadString(0) // The connection ends first.
 	require.Contains(t, rest, "invalidate\r\n*1\r\n$1\r\nb\r\n")
 }
+
+func TestALaterWriteOfThePipelineBreaksNoWatch(t *testing.T) {
+	for _, later := range []string{"SET k 1", "MULTI\r\nSET k 1\r\nEXEC"} {
+		conn, in := raw(t, unsplit(t, kvtest.NewTransactional()))
+		write(t, conn, "WATCH k\r\nMULTI\r\nEXISTS k\r\nEXEC\r\n"+later+"\r\n")
+		for _, want := range []string{"+OK", "+OK", "+QUEUED", "*1 :0"} {
+			require.Equal(t, want, strings.Join(parts(t, in), " "), "before %q", later)
+		}
+	}
+}

@@ -76,7 +76,7 @@ func (c *client) take(q request) error {
 	b.countCopy(next)
 	b.cost, b.weight, c.in.cost = b.cost+next.cost, b.weight+next.weight, 0
 	b.add(next)
-	if !next.shares() {
+	if !next.shares() || next.asksObserversLate() {
 		return c.carryOut()
 	}
 	if c.server.transactor != nil {

@@ -43,6 +43,14 @@ func (w *watches) broken() bool {
 	})
 }
 
+// asksObserversLate reports whether a call is an EXEC that asks the observers only as it is answered, because
+// it changes nothing. It must end its batch, or they would take a later write of that batch for a conflict.
+func (c *call) asksObserversLate() bool {
+	t := c.transaction
+	return t != nil && t.steps.watched != nil && len(t.steps.watched.observers) > 0 &&
+		!slices.ContainsFunc(t.calls, func(one *call) bool { return one.command.write })
+}
+
 // still reports whether a key is unchanged. A key that is missing again may have been set and deleted since.
 // Its version shows that to every process, until the engine forgets it. The observer shows it from then
 // on.
