@@ -7,6 +7,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"paxon/bench/internal/model"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
 )
@@ -44,7 +45,7 @@ func (p *predictor) simulate(ctx context.Context, s Setting, costs model.Costs) 
 		Variant: variant, Options: options, Processes: s.Processes, Costs: costs, Fsync: s.Fsync, TLS: s.TLS,
 		Bandwidth: s.linkRate(), RoundTrip: p.run.RoundTrip, Progress: p.Passed,
 		Patience: time.Minute + leastTrips*t.longest + max(0, s.drainTime()),
-	}, options.Omega.Timeout/4+t.longest)
+	}, max(steady/2, options.Omega.Timeout/8)+t.longest)
 	if err == nil && variant.Permission && !p.FixedWarmUp {
 		err = t.passFirstWindow(ctx)
 	}
@@ -70,16 +71,18 @@ func (p *predictor) simulate(ctx context.Context, s Setting, costs model.Costs) 
 	return point, nil
 }
 
-// options are those of a real run. But the heartbeats of 99 processes would take most of the time of a
-// simulation. So a large cluster gets a slower Ω by default, which sends as many as that of fullPace does.
+// options are those of a real run. But the heartbeats and probes of 99 processes would take most of the time
+// of a simulation. So by default a large cluster has no probes, and only as many heartbeats as one of 25.
 func (p *predictor) options(s Setting, longest time.Duration) seasons.Options {
 	if p.run.Suspicion > 0 {
 		return s.options(longest, p.run.Suspicion)
 	}
-	const fullPace = 25 // Processes.
-	slower := time.Duration((s.Processes*s.Processes-1)/(fullPace*fullPace) + 1)
+	const small = 25
+	slower := time.Duration((s.Processes*s.Processes-1)/(small*small) + 1)
 	o := s.options(longest, max(slower*suspicion, suspectedAfter*longest))
-	o.Omega.Tick = max(o.Omega.Tick, slower*seasons.DefaultOptions().Omega.EffectiveTick())
+	if s.Processes > small {
+		o.Omega.Failover = omega.ByTimeout
+	}
 	return o
 }
 

@@ -38,8 +38,9 @@ type machine struct {
 	delays    *sending.Delays
 	delaying  bool // A timer will flush all streams.
 
-	store store
-	row   row
+	store    store
+	unpruned int // Bytes that were delivered since the history was pruned.
+	row      row
 }
 
 func newMachine(c *Cluster, id process.ID) *machine {
@@ -125,6 +126,7 @@ func (m *machine) end() {
 	if m.load != nil {
 		m.load.tell()
 	}
+	m.prune()
 	if m.running = len(m.mail) > 0; m.running {
 		m.iterate()
 	}
@@ -165,6 +167,7 @@ func (m *machine) deliver(l register.Instance, batch register.Value) {
 		messages++
 	}
 	m.cluster.effort += uint64(messages / messagesInEffort)
+	m.unpruned += len(batch)
 	m.cluster.compare(m.id, l, batch)
 	m.charge(m.costs.Instance + time.Duration(messages)*m.costs.Deliver +
 		forBytes(m.costs.DeliverMB, len(batch)))

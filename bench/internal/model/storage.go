@@ -111,6 +111,22 @@ func (s *store) complete(g group) {
 	}
 }
 
+// prune now and then drops the batches that no process needs any more. They are in memory here.
+func (m *machine) prune() {
+	c := m.cluster
+	if m.unpruned < c.config.Options.Limits.CheckpointBytes {
+		return
+	}
+	below := m.parts.TOB().Next()
+	for _, other := range c.machines {
+		if c.config.Variant.Roles.Keeps(other.id) {
+			below = min(below, other.parts.TOB().Next())
+		}
+	}
+	m.parts.TOB().Drop(below)
+	m.unpruned = 0
+}
+
 // history is that of the world. As on the real host, its batches are in the log already.
 type history struct {
 	*sim.History
