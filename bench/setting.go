@@ -161,15 +161,18 @@ func onOff(on bool) string {
 }
 
 // broadcasters are the processes to broadcast at, of 1 to Processes.
-func (s Setting) broadcasters(leader process.ID) []process.ID {
+func (s Setting) broadcasters(leader process.ID) []process.ID { return s.At.Of(s.Processes, leader) }
+
+// Of returns the processes that broadcast in a cluster of so many.
+func (a At) Of(processes int, leader process.ID) []process.ID {
 	var at []process.ID
-	for i := range s.Processes {
+	for i := range processes {
 		id := process.ID(i + 1)
 		switch {
-		case s.At == AtAll,
-			s.At == AtLeader && id == leader,
-			s.At == AtOthers && id != leader,
-			s.At == AtOther && id != leader && len(at) == 0:
+		case a == AtAll,
+			a == AtLeader && id == leader,
+			a == AtOthers && id != leader,
+			a == AtOther && id != leader && len(at) == 0:
 			at = append(at, id)
 		}
 	}

@@ -14,6 +14,6 @@
 //	F3 Final          simulated results depend on nothing but the program
 //
 // There are two scales. Paper has 4 to 20 processes on machines of the year 2000, with the costs of
-// model.Paper. Machine has 3 to 9 processes on the machine that this runs on. Each chart has its
+// costs.go. Machine has 3 to 9 processes on the machine that this runs on. Each chart has its
 // conditions. Its lines of JSON also have the costs and the settings.
 package figures

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"paxon/bench"
-	"paxon/bench/figures/model"
 	"paxon/bench/plot"
 )
 
@@ -50,11 +49,11 @@ type line struct {
 // point is measured in one of three ways.
 type point struct {
 	x         float64
-	simulated *model.Setting
+	simulated *Simulation
 	measured  *bench.Setting
 	recovered *recovery
-	// value takes what is shown from what was simulated; nil for the messages a second.
-	value func(model.Setting) (float64, error)
+	// reads says that a simulation shows the time of a recovery, and not the messages a second.
+	reads bool
 }
 
 // unknownError reports a name that no figure has.

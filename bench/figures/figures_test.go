@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
-	"paxon/bench/figures/model"
 	"paxon/bench/plot"
 )
 
@@ -85,9 +84,9 @@ func tiny(points ...point) Figure {
 }
 
 func small(processes int) point {
-	return point{x: float64(processes), simulated: &model.Setting{
+	return point{x: float64(processes), simulated: &Simulation{
 		Variant: fast, Processes: processes, Window: 1, Messages: 1, Size: 100, At: bench.AtAll,
-		Costs: model.Paper(), Burst: 5,
+		Costs: paperCosts(), Burst: 5,
 	}}
 }
 

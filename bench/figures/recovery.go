@@ -2,7 +2,6 @@ package figures
 
 import (
 	"paxon/bench"
-	"paxon/bench/figures/model"
 	"paxon/bench/plot"
 	"paxon/seasons"
 )
@@ -62,14 +61,9 @@ func figure27(s Scale) []chart {
 				set := simulated(fast, 4, bench.AtAll)
 				set.Outstanding, set.Burst, set.Messages = 0, n, 1
 				set.Costs.ReadEach, set.Checkpoint = kind.each, kind.checkpoint
-				return point{x: float64(n), simulated: &set, value: readTime}
+				return point{x: float64(n), simulated: &set, reads: true}
 			}),
 		})
 	}
 	return []chart{c}
-}
-
-func readTime(s model.Setting) (seconds float64, err error) {
-	r, err := model.Recover(s)
-	return r.Read.Seconds(), err
 }

@@ -6,7 +6,6 @@ import (
 	"io"
 
 	"paxon/bench"
-	"paxon/bench/figures/model"
 	"paxon/bench/plot"
 	"paxon/internal/tooling/grid"
 )
@@ -35,7 +34,7 @@ type Point struct {
 	X float64 `json:"x"`
 	bench.Spread
 	Values    []float64      `json:"values"` // Of all repetitions.
-	Simulated *model.Setting `json:"simulated,omitempty"`
+	Simulated *Simulation    `json:"simulated,omitempty"`
 	Measured  *bench.Setting `json:"measured,omitempty"`
 }
 

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/bench"
-	"paxon/bench/figures/model"
 	"paxon/bench/internal/fulldisk"
 	"paxon/internal/text"
 )
@@ -127,7 +126,7 @@ func (r *runner) simulate(ctx context.Context, m measuring) error {
 				if ctx.Err() != nil {
 					return context.Cause(ctx)
 				}
-				v, err := m.points[i].simulate(uint64(seed + 1))
+				v, err := m.points[i].simulate(ctx, uint64(seed+1))
 				m.values[i][seed] = v
 				finished <- struct{}{}
 				return err
@@ -145,13 +144,13 @@ func (r *runner) simulate(ctx context.Context, m measuring) error {
 	return <-result
 }
 
-func (p point) simulate(seed uint64) (float64, error) {
+func (p point) simulate(ctx context.Context, seed uint64) (float64, error) {
 	s := *p.simulated
 	s.Seed = seed
-	if p.value != nil {
-		return p.value(s)
+	if p.reads {
+		return s.readTime(ctx)
 	}
-	return model.Run(s)
+	return s.perSecond(ctx)
 }
 
 // bench measures all points of a chart in turn on this machine.

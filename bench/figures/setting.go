@@ -2,7 +2,6 @@ package figures
 
 import (
 	"paxon/bench"
-	"paxon/bench/figures/model"
 )
 
 // The names of variants as the paper has them.
@@ -24,10 +23,10 @@ const (
 )
 
 // simulated is a cluster like the paper's, under a closed loop.
-func simulated(variant string, processes int, at bench.At) model.Setting {
-	return model.Setting{
+func simulated(variant string, processes int, at bench.At) Simulation {
+	return Simulation{
 		Variant: variant, Processes: processes, Window: threads, Messages: batch, Size: kilobyte,
-		At: at, Costs: model.Paper(), Outstanding: plenty,
+		At: at, Costs: paperCosts(), Outstanding: plenty,
 	}
 }
 
@@ -57,7 +56,7 @@ func of[T any](xs []T, pointAt func(T) point) []point {
 }
 
 // at makes a point of the setting of its scale.
-func at(s Scale, x float64, simulated model.Setting, measured bench.Setting) point {
+func at(s Scale, x float64, simulated Simulation, measured bench.Setting) point {
 	if s == Paper {
 		return point{x: x, simulated: &simulated}
 	}

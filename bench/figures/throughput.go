@@ -256,7 +256,7 @@ func figure26(s Scale, numbers []int, batched bool) []chart {
 			sim, host := simulated(kind.variant, n, bench.AtAll), measured(kind.variant, n, bench.AtAll)
 			host.Fsync = kind.needs == logs
 			if !host.Fsync {
-				sim.Costs = sim.Costs.WithoutForce()
+				sim.Costs = sim.Costs.withoutForce()
 			}
 			if !batched {
 				sim.Window, sim.Messages, host.Window, host.Batch = 1, 1, 1, 1

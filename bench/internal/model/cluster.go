@@ -25,7 +25,8 @@ type Config struct {
 	Options   seasons.Options
 	Processes int // A number that the variant takes.
 	Costs     Costs
-	Fsync     bool // Otherwise a record is durable once it is written.
+	Plain     *Plain // Nil for a host like that of package node.
+	Fsync     bool   // Otherwise a record is durable once it is written.
 	TLS       bool
 	// Bandwidth is that of each uplink and downlink, 0 for no limit.
 	Bandwidth bandwidth.Rate
@@ -241,6 +242,17 @@ func (instant) Message(_, _ process.ID, _ retransmit.Packet) []time.Duration { r
 
 func (instant) Disk(process.ID) time.Duration { return 0 }
 func (instant) Survives(process.ID, int) int  { return 0 }
+
+// Reopen crashes a process and builds its parts again. It returns how much these have read of its storage.
+// The cluster cannot run afterwards.
+func (c *Cluster) Reopen(p process.ID) (records, bytes int) {
+	s := &c.machines[p-1].store
+	s.readRecords, s.readBytes = 0, 0
+	c.world.Crash(p)
+	c.world.Start(p)
+	c.fail(errors.New("a process has crashed: expected a new cluster"))
+	return s.readRecords, s.readBytes
+}
 
 // Usage is what a process has used since the start.
 type Usage struct {

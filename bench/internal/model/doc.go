@@ -3,8 +3,8 @@
 //	Implements   Cluster: a machine for each process, on a sim.World; Costs
 //	Uses         seasons, for the parts; wire, for the sizes of packets and records; internal/sending, for
 //	             the rules by which a real host writes and delays packets
-//	Used by      paxon bench --simulated
-//	Requests     Start(config), Offer(load), Run(until), Used
+//	Used by      paxon bench --simulated, and the figures of the paper
+//	Requests     Start(config), Offer(load), Run(until), Used, Reopen(p)
 //	Indications  Load.Answered
 //
 // Properties:
@@ -23,6 +23,8 @@
 //
 // The uplink and the downlink carry the pieces of their connections in turns, as package bandwidth does in
 // real time. The disk runs one fsync at a time, for all records that were put during the one before.
+//
+// Config.Plain switches to the simpler host of the paper.
 //
 // Shared disks, shared memory and the rows of a table only delay their answers. They are never full.
 //

@@ -53,15 +53,15 @@ func (m *machine) All() []process.ID { return m.world.All() }
 
 // Send implements process.Net.
 func (m *machine) Send(to process.ID, p retransmit.Packet) {
+	if plain := m.cluster.config.Plain; plain != nil {
+		m.sendPlainly(plain, to, p)
+		return
+	}
 	if to == m.id {
 		m.own = append(m.own, p)
 		return
 	}
-	s := m.streams[to-1]
-	s.queued += sending.FrameHeader + m.cluster.size(m.cluster.packets, p)
-	s.packets = append(s.packets, framed{p, s.queued})
-	m.used.PacketsSent++
-	m.charge(m.costs.Packet)
+	s := m.queue(to, p)
 	if s.queued-s.flushed >= sending.FlushBytes {
 		s.flush()
 	}
@@ -72,6 +72,16 @@ func (m *machine) Send(to process.ID, p retransmit.Packet) {
 		m.delaying = true
 		m.After(m.spent+sending.MaxDelay, m.flushDelayed)
 	}
+}
+
+// queue encodes a packet for another process.
+func (m *machine) queue(to process.ID, p retransmit.Packet) *stream {
+	s := m.streams[to-1]
+	s.queued += sending.FrameHeader + m.cluster.size(m.cluster.packets, p)
+	s.packets = append(s.packets, framed{p, s.queued})
+	m.used.PacketsSent++
+	m.charge(m.costs.Packet)
+	return s
 }
 
 func (m *machine) flushDelayed() {
@@ -98,8 +108,10 @@ func (s *stream) flush() {
 	}
 	m.call(m.costs.Write, bytes)
 	if m.cluster.config.TLS {
-		s.queued += (bytes + tlsRecord - 1) / tlsRecord * tlsOverhead
-		s.packets[len(s.packets)-1].end = s.queued
+		s.wrap(bytes, tlsRecord, tlsOverhead)
+	}
+	if plain := m.cluster.config.Plain; plain != nil {
+		s.wrap(bytes, plain.Frame, plain.FrameHeader)
 	}
 	end := s.queued
 	s.flushed = end
@@ -108,6 +120,12 @@ func (s *stream) flush() {
 			s.move()
 		}
 	})
+}
+
+// wrap adds a header for each piece of a write.
+func (s *stream) wrap(bytes, piece, header int) {
+	s.queued += (bytes + piece - 1) / piece * header
+	s.packets[len(s.packets)-1].end = s.queued
 }
 
 // move gives the next piece a turn on both links.
@@ -135,10 +153,12 @@ func (s *stream) pass(bytes int) {
 	s.from.used.BytesSent += int64(bytes)
 	s.to.used.BytesReceived += int64(bytes)
 	s.from.world.At(s.delay, func() {
-		if s.arrived == s.read {
+		idle := s.arrived == s.read
+		if s.arrived += bytes; s.to.cluster.config.Plain != nil {
+			s.postEach()
+		} else if idle {
 			s.to.post(s.take)
 		}
-		s.arrived += bytes
 	})
 }
 
@@ -146,14 +166,23 @@ func (s *stream) pass(bytes int) {
 func (s *stream) take() {
 	m, whole := s.to, false
 	m.call(m.costs.Read, s.arrived-s.read)
-	for s.read = s.arrived; len(s.packets) > 0 && s.packets[0].end <= s.read; {
-		next := s.packets[0]
-		s.packets[0] = framed{}
-		s.packets, s.nextTell, whole = s.packets[1:], 0, next.end == s.read
+	for s.read = s.arrived; s.hasPacket(); {
+		next := s.pop()
+		s.nextTell, whole = 0, next.end == s.read
 		m.receive(s.from.id, next.packet)
 	}
 	if !whole && m.Now() >= s.nextTell {
 		s.nextTell = m.Now() + sending.ArrivingEvery
 		m.parts.Arriving(s.from.id)
 	}
+}
+
+// hasPacket reports whether the next packet has arrived whole.
+func (s *stream) hasPacket() bool { return len(s.packets) > 0 && s.packets[0].end <= s.arrived }
+
+func (s *stream) pop() framed {
+	next := s.packets[0]
+	s.packets[0] = framed{}
+	s.packets = s.packets[1:]
+	return next
 }

@@ -71,7 +71,11 @@ func (s *sender) submit() {
 	if c.inFlight == 0 {
 		c.answered = m.Now()
 	}
-	for ; s.inFlight < s.Room && s.next <= m.Now()-s.begun; s.inFlight++ {
+	room := s.Room
+	if plain := c.config.Plain; plain != nil {
+		room = min(room, s.inFlight-len(s.waiting)+plain.Calls)
+	}
+	for ; s.inFlight < room && s.next <= m.Now()-s.begun; s.inFlight++ {
 		due := m.Now()
 		if s.Next != nil {
 			due, s.next = s.begun+s.next, s.Next()
@@ -93,6 +97,7 @@ func (s *sender) submit() {
 		s.reject(o)
 	}
 	m.charge(time.Duration(taken) * m.costs.Broadcast)
+	m.waiting += taken
 	s.waiting, s.posted = due[taken:], false
 	s.plan()
 }

@@ -41,6 +41,7 @@ type machine struct {
 	store    store
 	unpruned int // Bytes that were delivered since the history was pruned.
 	row      row
+	launching
 }
 
 func newMachine(c *Cluster, id process.ID) *machine {
@@ -57,7 +58,9 @@ func (m *machine) build(h *sim.Host) sim.Actor {
 	offer.Signer, offer.Rows, offer.Deliver = signer{offer.Signer, m}, &m.row, m.deliver
 	offer.Healthy, offer.Suspects = nil, nil
 	offer.LeaderChanged = func() { c.changes++ }
-	offer.Ordered = func(process.ID) bool { return true }
+	if c.config.Plain == nil {
+		offer.Ordered = func(process.ID) bool { return true }
+	}
 	m.parts = c.config.Variant.Build(offer, c.config.Options)
 	return m
 }
@@ -111,6 +114,9 @@ func (m *machine) work(takes time.Duration, then func()) {
 func (m *machine) iterate() {
 	mail := m.mail
 	m.mail, m.received = nil, 0
+	if m.cluster.config.Plain != nil {
+		mail, m.mail = mail[:1], mail[1:]
+	}
 	for _, call := range mail {
 		call()
 	}
@@ -162,15 +168,20 @@ func (m *machine) receive(from process.ID, p retransmit.Packet) {
 
 func (m *machine) deliver(l register.Instance, batch register.Value) {
 	const messagesInEffort = 64
-	messages := 0
-	for s := tob.Scan(batch); s.Next(); {
-		messages++
-	}
+	messages := messagesIn(batch)
+	m.waiting -= messages
 	m.cluster.effort += uint64(messages / messagesInEffort)
 	m.unpruned += len(batch)
 	m.cluster.compare(m.id, l, batch)
 	m.charge(m.costs.Instance + time.Duration(messages)*m.costs.Deliver +
 		forBytes(m.costs.DeliverMB, len(batch)))
+}
+
+func messagesIn(frames []byte) (messages int) {
+	for s := tob.Scan(frames); s.Next(); {
+		messages++
+	}
+	return messages
 }
 
 // signer gives the cheap signatures of the world the cost and the length of real ones.

@@ -18,6 +18,8 @@ type store struct {
 	put     group // In this iteration.
 	waiting group // For the disk.
 	syncing bool
+
+	readRecords, readBytes int // That the parts have read of the log and the history.
 }
 
 // group is records that are written together.
@@ -62,10 +64,17 @@ func (s *store) Forget(space process.Space, below uint64) {
 // Stored implements process.Store.
 func (s *store) Stored(space process.Space, yield func(key uint64, record process.Record) bool) {
 	for _, key := range slices.Sorted(maps.Keys(s.records[space])) {
-		if !yield(key, s.records[space][key]) {
+		record := s.records[space][key]
+		s.noteRead(s.sizeOf(record))
+		if !yield(key, record) {
 			return
 		}
 	}
+}
+
+func (s *store) noteRead(size int) {
+	s.readRecords++
+	s.readBytes += size
 }
 
 // write writes the records of the iteration. It reports whether there were some, and they are durable now.
@@ -133,5 +142,16 @@ type history struct {
 	machine *machine
 }
 
+// Stored implements tob.History.
+func (h history) Stored(from register.Instance, yield func(register.Instance, register.Value) bool) {
+	h.History.Stored(from, func(l register.Instance, batch register.Value) bool {
+		h.machine.store.noteRead(len(batch))
+		return yield(l, batch)
+	})
+}
+
 // Force implements tob.History.
-func (h history) Force(done func()) { h.machine.store.add(recordHeader, done) }
+func (h history) Force(done func()) {
+	h.History.Force(func() {}) // It takes no time there.
+	h.machine.store.add(recordHeader, done)
+}

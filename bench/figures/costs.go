@@ -1,8 +1,12 @@
-package model
+package figures
 
-import "time"
+import (
+	"time"
 
-// Costs says how long each kind of work takes, on every machine.
+	"paxon/bench/internal/model"
+)
+
+// Costs says how long each kind of work takes, on every machine of the paper's scale.
 type Costs struct {
 	// Processor time.
 	Message    time.Duration // To send or to receive one message, whatever its size.
@@ -17,13 +21,10 @@ type Costs struct {
 	// Paxon it is 0, because the leader takes the front of a queue. A leader that looks for all messages
 	// that are not delivered yet has this cost.
 	Launch time.Duration
-	// Jitter is how much each use of the processor varies in both directions, as a share from 0 to 1.
-	Jitter float64
 
 	// Network.
 	Bandwidth   float64       // Of an interface, each way, in bits a second.
 	Propagation time.Duration // Through the switch.
-	Header      int           // Bytes that a message has besides what it carries.
 	Frame       int           // Bytes of a message in one frame, at most,
 	FrameHeader int           // and what each frame has besides.
 
@@ -36,8 +37,8 @@ type Costs struct {
 	ReadEach bool
 }
 
-// Paper is a machine like those of the paper's appendix: Sun Ultra 10, Java 1.3, Fast Ethernet, and
-// an IDE disk of 9 GB. The paper has none of these numbers but the bandwidth:
+// paperCosts is a machine like those of the paper's appendix: Sun Ultra 10, Java 1.3, Fast Ethernet,
+// and an IDE disk of 9 GB. The paper has none of these numbers but the bandwidth:
 //
 //   - Message: sending or receiving an object over a socket took 0.5 to 2 ms in Java of that time, on
 //     processors of some 400 MHz. A remote method call without arguments took 1 to 3 ms. It has four of
@@ -49,41 +50,38 @@ type Costs struct {
 //   - Force: the disk turns 5,400 to 7,200 times a minute. An fsync of a file that grows waits for most of a
 //     turn, or for a seek and half a turn.
 //   - Bandwidth, Propagation, frames: Ethernet with TCP/IP over one switch that stores and forwards.
-func Paper() Costs {
+func paperCosts() Costs {
 	return Costs{
 		Message: time.Millisecond, Byte: 100 * time.Nanosecond, Local: 100 * time.Microsecond,
 		Broadcast: 4 * time.Millisecond, Deliver: 100 * time.Microsecond,
 		Quantum:    10 * time.Millisecond,
 		Completion: 100 * time.Microsecond, Record: 500 * time.Microsecond,
-		Jitter: 0.2,
 
 		Bandwidth: 100e6, Propagation: 50 * time.Microsecond,
-		Header: 40, Frame: 1460, FrameHeader: 78,
+		Frame: 1460, FrameHeader: 78,
 
 		Force: 10 * time.Millisecond, DiskBandwidth: 10e6, Seek: 9 * time.Millisecond,
 	}
 }
 
-// WithoutForce returns the costs of the same machine with a disk that needs no fsync.
-func (c Costs) WithoutForce() Costs {
+// withoutForce returns the costs of the same machine with a disk that needs no fsync.
+func (c Costs) withoutForce() Costs {
 	c.Force, c.DiskBandwidth, c.Completion = 0, 0, 0
 	return c
 }
 
-// wire is how long a message of a number of bytes occupies an interface.
-func (c Costs) wire(bytes int) time.Duration {
-	frames := (bytes + c.Frame - 1) / c.Frame
-	bits := float64(8 * (bytes + frames*c.FrameHeader))
-	return time.Duration(bits / c.Bandwidth * float64(time.Second))
+// ofModel returns the costs as the model takes them.
+func (c Costs) ofModel() (model.Costs, model.Plain) {
+	const mb = 1e6
+	costs := model.Costs{
+		Packet: c.Message, PacketMB: mb * c.Byte, Broadcast: c.Broadcast, Deliver: c.Deliver,
+		Log: c.Completion, Hop: c.Propagation, Fsync: c.Force, FsyncMB: c.transfer(mb),
+	}
+	return costs, model.Plain{
+		Own: c.Local, Calls: max(1, int(c.Quantum/max(1, c.Broadcast))), Launch: c.Launch,
+		Frame: c.Frame, FrameHeader: c.FrameHeader,
+	}
 }
-
-// handle is processor time to send or to receive a message of a number of bytes.
-func (c Costs) handle(bytes int) time.Duration {
-	return c.Message + time.Duration(bytes)*c.Byte
-}
-
-// write is how long the disk takes to force a number of bytes.
-func (c Costs) write(bytes int) time.Duration { return c.Force + c.transfer(bytes) }
 
 func (c Costs) transfer(bytes int) time.Duration {
 	if c.DiskBandwidth == 0 {
