@@ -69,7 +69,9 @@ func (s Simulation) Run(ctx context.Context, config Config) (Prediction, error) 
 	for _, setting := range config.Settings {
 		p.run.settings = append(p.run.settings, setting.withDefaults(config.Catalog))
 	}
-	err = p.predictAll(ctx)
+	if err = p.predictAll(ctx); s.Curve != nil {
+		sortByRate(p.points, func(p predicted) Setting { return p.Setting })
+	}
 	p.run.progress(len(p.points), len(p.points), Setting{})
 	return Prediction{points: p.points, costs: p.costs, roundTrips: p.run.roundTrips()}, err
 }
@@ -111,7 +113,6 @@ type predictor struct {
 func (p *predictor) predictAll(ctx context.Context) error {
 	settings := p.run.settings
 	if p.Curve != nil {
-		defer func() { sortByRate(p.points, func(p predicted) Setting { return p.Setting }) }()
 		if len(p.Curve.Rates) == 0 {
 			return climbAll(settings, func(s Setting) ([]Repetition, error) {
 				point, err := p.predict(ctx, s, 0)

@@ -15,11 +15,11 @@ import (
 const (
 	// A time that is not fixed ends after so much of model.Cluster.Effort, which takes about a second.
 	warmUpEffort, measuredEffort = 250_000, 750_000
-	// But it lasts for so many of the longest round trips,
+	// But it lasts for so many of the longest round trips.
 	leastTrips = 20
-	// and for so many times the messages in flight of a closed loop.
+	// A closed loop has at least so many answers for each message in flight.
 	warmUpTurns, measuredTurns = 2, 4
-	// An open loop has at least so many answers, and so many more before its time ends early.
+	// An open loop has at least so many answers, and so many before its time ends early.
 	leastAnswers, manyAnswers = 20, 2000
 )
 

@@ -89,7 +89,8 @@ func Start(ctx context.Context, config Config, steady time.Duration) (*Cluster, 
 	for _, id := range c.world.All() {
 		c.world.Start(id)
 	}
-	return c, c.elect(ctx, steady)
+	err := c.elect(ctx, steady)
+	return c, err
 }
 
 func (c *Cluster) makeCodecs() (err error) {

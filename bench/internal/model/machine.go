@@ -142,7 +142,7 @@ func (m *machine) end() {
 // others.
 func (m *machine) launch() {
 	for m.parts.Turn(); len(m.own) > 0; m.parts.Turn() {
-		for i := 0; i < len(m.own); i++ { //nolint:modernize // The handlers append to it.
+		for i := 0; i < len(m.own); i++ { // The handlers append to it.
 			m.parts.Receive(m.id, m.own[i])
 		}
 		m.own = m.own[:0]

@@ -40,7 +40,8 @@ func burst(t *testing.T, config Config, messages int) (*Cluster, error) {
 			return 0
 		},
 	})
-	return c, c.Run(t.Context(), func() bool { return answered == messages })
+	err = c.Run(t.Context(), func() bool { return answered == messages })
+	return c, err
 }
 
 func TestM1Determinism(t *testing.T) {
