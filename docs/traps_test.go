@@ -26,14 +26,13 @@ var (
 	trapName     = regexp.MustCompile(`[A-Z]?\d+`)
 )
 
-// trapsOfPage maps each trap to the broken parts that the page names for it.
+// trapsOfPage maps each trap to the broken parts that the two pages of traps name for it.
 func trapsOfPage(t *testing.T) map[string][]string {
 	t.Helper()
-	page, err := os.ReadFile("traps.md")
-	require.NoError(t, err)
+	page := fileText(t, "traps.md") + fileText(t, "../internal/killboard/traps.md")
 	traps := map[string][]string{}
 	for _, form := range []*regexp.Regexp{trapSection, trapRow} {
-		for _, entry := range form.FindAllStringSubmatch(string(page), -1) {
+		for _, entry := range form.FindAllStringSubmatch(page, -1) {
 			_, twice := traps[entry[1]]
 			require.False(t, twice, "traps.md has trap %s twice", entry[1])
 			traps[entry[1]] = nil
@@ -62,7 +61,7 @@ func TestCitedTraps(t *testing.T) {
 
 // Each trap names the broken parts that the kill board has for it, and no others.
 func TestTrapsAndKillBoardAgree(t *testing.T) {
-	board, err := os.ReadFile("killboard.md")
+	board, err := os.ReadFile("../internal/killboard/board.md")
 	require.NoError(t, err)
 	origin := regexp.MustCompile(`(?m)^\| ([a-z]+/[^ ]+) \|[^|]*\|([^|]*)\|`)
 	want := map[string][]string{}
@@ -83,7 +82,7 @@ func TestTrapsOfTheFamilyHaveBrokenVersions(t *testing.T) {
 	traps, without := trapsOfPage(t), []string{"Q30", "M7", "M9", "M10"}
 	for series, count := range map[string]int{"C": 6, "D": 9, "E": 7, "K": 4, "M": 10, "Q": 32} {
 		for n := 1; n <= count; n++ {
-			require.Contains(t, traps, series+strconv.Itoa(n), "expected a row in traps.md")
+			require.Contains(t, traps, series+strconv.Itoa(n), "expected a row in internal/killboard/traps.md")
 		}
 		for trap, parts := range traps {
 			if strings.HasPrefix(trap, series) {
@@ -109,7 +108,7 @@ func TestCitedTrapsAreOnThePage(t *testing.T) {
 		text, err := fs.ReadFile(tree, name)
 		for _, trap := range citedTraps(string(text)) {
 			_, found := traps[trap]
-			assert.True(t, found, "%s cites trap %s: expected an entry in docs/traps.md", name, trap)
+			assert.True(t, found, "%s cites trap %s: expected an entry in a traps.md", name, trap)
 		}
 		return err
 	}))

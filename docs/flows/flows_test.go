@@ -1,4 +1,4 @@
-// Package flows_test plays the stories of docs/flows.md. It draws their runs, and compares their arrows with
+// Package flows_test plays the stories of README.md. It draws their runs, and compares their arrows with
 // the tables of that page.
 package flows_test
 
@@ -31,12 +31,13 @@ type flow struct {
 // flows finds the story of each section that has a picture.
 func flows(t *testing.T) (all []flow) {
 	t.Helper()
-	page, err := os.ReadFile("../flows.md")
+	page, err := os.ReadFile("README.md")
 	require.NoError(t, err)
 	known, err := stories.All()
 	require.NoError(t, err)
 	for section := range strings.SplitSeq(string(page), "\n#") {
-		if _, rest, found := strings.Cut(section, "](flows/"); found {
+		if _, rest, found := strings.Cut(section, "!["); found {
+			_, rest, _ = strings.Cut(rest, "](")
 			name, _, _ := strings.Cut(rest, ".svg")
 			n := slices.IndexFunc(known, func(s teach.Story) bool { return s.Name == name })
 			require.GreaterOrEqual(t, n, 0, "no story draws %s.svg", name)
@@ -100,7 +101,7 @@ func TestFlows(t *testing.T) {
 				require.NoError(t, os.WriteFile(file, svg, 0o644))
 			}
 			require.NoError(t, compare(f.section, trace),
-				"if the change is meant, edit docs/flows.md or the steps in teach/stories/shelf/%s", f.Name)
+				"if the change is meant, edit README.md or the steps in teach/stories/shelf/%s", f.Name)
 			was, err := os.ReadFile(file)
 			require.NoError(t, err)
 			require.True(t, bytes.Equal(was, svg), "%s is out of date: bash .ci/renew", file)

@@ -13,9 +13,9 @@ import (
 	"paxon/explore/setting"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write the tables of docs/explore.md anew")
+var rewrite = flag.Bool("rewrite", false, "write the tables of README.md anew")
 
-const pageFile = "../../docs/explore.md"
+const pageFile = "README.md"
 
 // TestPage holds that the page lists the complete searches of Table, with their numbers of states.
 func TestPage(t *testing.T) {

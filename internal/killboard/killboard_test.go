@@ -127,7 +127,7 @@ func TestTrapsAreThere(t *testing.T) {
 
 // The page has the entries that there are, and nothing survives on it.
 func TestPage(t *testing.T) {
-	page, err := os.ReadFile("../../docs/killboard.md")
+	page, err := os.ReadFile("board.md")
 	require.NoError(t, err)
 	listed := map[string]bool{}
 	for _, m := range regexp.MustCompile(`(?m)^\| ([a-z]+/\S+) \|`).FindAllStringSubmatch(string(page), -1) {
@@ -135,10 +135,10 @@ func TestPage(t *testing.T) {
 	}
 	for _, e := range killboard.Entries() {
 		require.True(t, listed[e.ID()],
-			"docs/killboard.md lacks %s: write it again with paxon killboard --markdown", e.ID())
+			"board.md lacks %s: docs/killboard.md has the command that writes it", e.ID())
 		delete(listed, e.ID())
 	}
-	require.Empty(t, listed, "docs/killboard.md has what is there no more")
+	require.Empty(t, listed, "board.md has what is there no more")
 	require.Contains(t, string(page), "no survivors")
 }
 

@@ -9,7 +9,7 @@ import (
 	"paxon/sim/tell"
 )
 
-// The flows of docs/flows.md cover the usual texts. These are the rare ones.
+// The flows of docs/flows/README.md cover the usual texts. These are the rare ones.
 func TestByzantineLabels(t *testing.T) {
 	for text, label := range map[string]string{
 		`VERIFY(L2,v3,#3fa9)`:                      "VERIFY v3: #3fa9",

@@ -12,7 +12,7 @@ import (
 	"paxon/sim/tell"
 )
 
-// The flows of docs/flows.md cover the usual texts. These are the rare ones.
+// The flows of docs/flows/README.md cover the usual texts. These are the rare ones.
 func TestFamilyLabels(t *testing.T) {
 	for text, label := range map[string]string{
 		"nackREADALL(L1,1.p2.1<2.p3.1)":                            "nackREADALL 1.p2.1 < 2.p3.1",

@@ -16,7 +16,7 @@ import (
 
 const usage = `usage: bash tools/mutate [options] [package ...]
 
-A package is a folder such as tob or seasons/fall. The default is every package of docs/mutation.md.
+A package is a folder such as tob or seasons/fall. The default is every package of tools/mutator/scores.md.
 A package keeps --sample, --seed, --budget, --with and --skip from its last run, unless they are given.
 
 `

@@ -15,7 +15,7 @@ import (
 // The files that a run writes, from the root of the module, and the markers around the page's table.
 const (
 	scoresFile = "tools/mutator/scores.json"
-	pageFile   = "docs/mutation.md"
+	pageFile   = "tools/mutator/scores.md"
 	tableBegin = "<!-- The table is written by tools/mutate. -->\n"
 	tableEnd   = "<!-- End of the table. -->\n"
 )
