@@ -35,6 +35,10 @@ const (
 	longestRest = 2 * time.Second
 	// lumpBytes is how much a voter may deliver at once. It takes a whole feed, and then waits for its disk.
 	lumpBytes = feedBytes * 3 / 2
+	// nearBeats is a lag in heartbeats that distance may explain. At five bytes for four, the rests remove
+	// any other lag of that size within settleBeats.
+	nearBeats   = 10
+	settleBeats = 4 * nearBeats
 )
 
 // comeback follows a process from its return until it has caught up. The leader rests for it while three
@@ -44,8 +48,7 @@ const (
 //     nor does one whose disk is slow or hangs. One byte for three without rests earns a try, because TCP
 //     shares a full link unevenly. After a failed try, the next one takes long to earn.
 //   - It needs the rests. It delivers fewer than five bytes for two.
-//   - It is not overdue. At five for four, it has caught up once four times its greatest lag is decided. A
-//     distant follower may never seem to have caught up, because its heartbeats are out of date.
+//   - It is not overdue. At five for four, it has caught up once four times its greatest lag is decided.
 type comeback struct {
 	underway bool
 	// moves says that the process has begun to deliver. The time before shows nothing about its speed: it
@@ -56,6 +59,7 @@ type comeback struct {
 	speed, need int64
 	greatestLag int64
 	throttled   int64 // The bytes that were decided for its sake between rests.
+	near        int   // For how many heartbeats in a row its lag has been below nearBeats.
 
 	// These are from the last heartbeat.
 	next    register.Instance // Its nextBatch, 0 before the first heartbeat.
@@ -96,7 +100,7 @@ func (t *TOB) beginComeback(o *peer) {
 	if !c.underway {
 		*c = comeback{underway: true, need: -int64(t.Limits.Update)}
 	}
-	c.decided = t.throttle.Value.odometer.last.bytes
+	c.decided, c.near = t.throttle.Value.odometer.last.bytes, 0
 }
 
 // followComeback follows a regular heartbeat that has come through a pipe. A follower does so too, because it
@@ -105,6 +109,10 @@ func (t *TOB) followComeback(o *peer) {
 	c, meter := &o.comeback.Value, &t.throttle.Value.odometer
 	if !c.underway {
 		return
+	}
+	c.near++
+	if len(o.ground.goals) >= nearBeats {
+		c.near = 0
 	}
 	if t.isBack(o) {
 		*c = comeback{}
@@ -123,9 +131,12 @@ func (t *TOB) followComeback(o *peer) {
 // isBack reports whether a process has caught up. Its disk must have done so too, which its checkpoints show.
 // Deliveries may be 16 MiB ahead of the disk, and a full load would never let that backlog shrink. The
 // process would vote seconds late, and lose touch again and again.
+//
+// The heartbeats of a distant process are always out of date. It has caught up once it stays near.
 func (t *TOB) isBack(o *peer) bool {
 	meter := &t.throttle.Value.odometer
-	delivered := o.next >= t.next || o.chase.pace == Abreast && len(o.ground.goals) < goalBeats
+	abreast := o.chase.pace == Abreast && len(o.ground.goals) < goalBeats
+	delivered := o.next >= t.next || abreast || o.comeback.Value.near >= settleBeats
 	unstored := meter.before(t.checkpoint.durable) - meter.before(o.durable)
 	return delivered && unstored <= int64(t.Limits.Update)
 }

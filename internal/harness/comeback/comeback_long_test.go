@@ -129,6 +129,21 @@ func TestCU2ASlightlyThinnerLineSetsNoPace(t *testing.T) {
 	})
 }
 
+// The heartbeats of a distant follower are always out of date, and so never show that it has caught up.
+func TestCU2ADistantFollowerSetsNoPace(t *testing.T) {
+	const oneWay = 150 * time.Millisecond
+	s := setting{variant: catalog.Default, link: freeLink, roundTrip: 40 * time.Millisecond, message: 5000}
+	s.play(t, func(c *scene) {
+		for _, p := range []process.ID{leader, steady} {
+			c.Delay(p, late, oneWay)
+			c.Delay(late, p, oneWay)
+		}
+		require.True(c.t, c.readyWithin(5*c.restart(c.setting.downtime())))
+		c.pass(2 * time.Second)
+		c.requireOwnPace(c.usual)
+	})
+}
+
 // To the leader, a hung disk first looks like a busy one, whose next lump of deliveries is still to come. So
 // the rests go on for about one lump, and cost the clients no more than any others.
 func TestCU2AHungDiskSetsNoPace(t *testing.T) {

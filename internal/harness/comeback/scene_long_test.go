@@ -3,6 +3,7 @@
 package comeback_test
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"sync"
@@ -40,6 +41,7 @@ type setting struct {
 	link      int64         // In bits a second, in each direction.
 	disk      int64         // In bytes a second, 0 for no limit.
 	roundTrip time.Duration // At least a millisecond.
+	message   int           // In bytes, 0 for messageBytes.
 	// snapshot is the bytes of the state of a machine, which keeps little history. It is 0 for a broadcast.
 	snapshot int
 	// unthrottled takes the clock from the broadcast, without which it has no throttle.
@@ -134,7 +136,7 @@ func (c *scene) load() (stop func()) {
 	if c.setting.composition(c.t).Disks {
 		at = steady
 	}
-	n, replica, payload := c.Node(at), c.replicas[at], make([]byte, messageBytes)
+	n, replica, payload := c.Node(at), c.replicas[at], make([]byte, cmp.Or(c.setting.message, messageBytes))
 	ctx, cancel := context.WithCancel(c.t.Context())
 	call := func() (err error) {
 		if replica != nil {
