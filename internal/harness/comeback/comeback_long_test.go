@@ -109,13 +109,14 @@ func (c *scene) requireOwnPace(free float64) {
 	require.Greater(c.t, rate, 0.9*free, "CU2 Own pace")
 }
 
-// The leader's link has room for what the thin line does not take.
+// The leader's link has room for what the thin line does not take. That line carries a quarter of the
+// decisions, which earns no try of the rests.
 func TestCU2AThinLineSetsNoPace(t *testing.T) {
 	fullLinks(catalog.Default).play(t, func(c *scene) {
-		c.Limit(late, fullLink, fullLink/4)
+		c.Limit(late, fullLink, fullLink/5)
 		c.restart(2 * time.Second)
 		c.pass(3 * time.Second)
-		c.requireOwnPace(1.5 * c.usual)
+		c.requireOwnPace(1.6 * c.usual)
 	})
 }
 
