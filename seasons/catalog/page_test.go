@@ -20,36 +20,41 @@ import (
 	"paxon/tob"
 )
 
-var rewrite = flag.Bool("rewrite", false, "write the tables of docs/seasons.md anew")
+var rewrite = flag.Bool("rewrite", false, "write the tables of the pages anew")
 
-const (
-	pageFile = "../../docs/seasons.md"
-	// mostProbed is the largest cluster that the page tries a season with.
-	mostProbed = 9
-)
+// mostProbed is the largest cluster that the page tries a season with.
+const mostProbed = 9
 
-// TestPage holds that the tables of the page say what the code does.
+// TestPage holds that the tables of the pages say what the code does.
 func TestPage(t *testing.T) {
-	text, err := os.ReadFile(pageFile)
-	require.NoError(t, err)
-	page, all := string(text), entriesOfPage(t)
-	for name, table := range map[string]string{
+	all := entriesOfPage(t)
+	checkTables(t, "../../docs/seasons.md", map[string]string{
 		"overview":    overviewTable(all),
 		"assumptions": assumptionsTable(t, all),
-		"costs":       costsTable(t, all),
-		"exclusions":  exclusionsTable(all),
-	} {
+	})
+	checkTables(t, "README.md", map[string]string{
+		"costs":      costsTable(t, all),
+		"exclusions": exclusionsTable(all),
+	})
+}
+
+func checkTables(t *testing.T, file string, tables map[string]string) {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	require.NoError(t, err)
+	page := string(text)
+	for name, table := range tables {
 		begin := "<!-- generated: " + name + " -->\n"
 		before, rest, _ := strings.Cut(page, begin)
 		_, after, found := strings.Cut(rest, "<!-- end -->")
-		require.True(t, found, "expected the line %q, and then <!-- end -->", begin)
+		require.True(t, found, "%s: expected the line %q, and then <!-- end -->", file, begin)
 		page = before + begin + "\n" + table + "\n<!-- end -->" + after
 	}
 	if *rewrite {
-		require.NoError(t, os.WriteFile(pageFile, []byte(page), 0o644))
+		require.NoError(t, os.WriteFile(file, []byte(page), 0o644))
 		return
 	}
-	require.Equal(t, page, string(text), "run bash .ci/renew")
+	require.Equal(t, page, string(text), "%s: run bash .ci/renew", file)
 }
 
 // observed is a variant, and what a simulated run without faults shows of it.
