@@ -18,6 +18,7 @@ import (
 	"paxon/machine"
 	"paxon/machine/machinetest"
 	"paxon/node"
+	"paxon/node/secure"
 	"paxon/process"
 )
 
@@ -42,8 +43,14 @@ func (m store) Apply(c machine.Command) []byte {
 func (m store) Snapshot() (machine.Snapshot, error) { return machine.MapImage(m), nil }
 func (m store) Restore(r io.Reader) error           { return machine.RestoreMap(m, r) }
 
-func open(dir string, id process.ID, peers map[process.ID]string) (*machine.Replica[store], error) {
-	c := node.Config{Cluster: "store", Process: id, Peers: peers, Dir: dir, Slog: slog.Default()}
+func configure(dir, secretFile string, id process.ID, peers map[process.ID]string) node.Config {
+	return node.Config{
+		Cluster: "store", Process: id, Peers: peers, Dir: dir,
+		TLS: secure.Files{Secret: secretFile}, Slog: slog.Default(),
+	}
+}
+
+func open(c node.Config) (*machine.Replica[store], error) {
 	return machine.Open(machine.Config{Node: c, FirstVersion: 1}, store{})
 }
 
@@ -102,7 +109,7 @@ func TestThePageForRaftUsersShowsCompiledCode(t *testing.T) {
 func TestThePortedStoreGetsAnOwner(t *testing.T) {
 	free, err := ports.Free(1)
 	require.NoError(t, err)
-	r, err := open(t.TempDir(), 1, map[process.ID]string{1: free[0]})
+	r, err := open(configure(t.TempDir(), "", 1, map[process.ID]string{1: free[0]}))
 	require.NoError(t, err)
 	ended := make(chan error, 1)
 	go func() { ended <- own(t.Context(), r, "ann") }()

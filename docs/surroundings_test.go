@@ -22,6 +22,7 @@ import (
 	"paxon/node/api"
 	"paxon/node/backup"
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/process"
 )
 
@@ -47,10 +48,11 @@ func onOnePort(port net.Listener, c machine.Config, mux *http.ServeMux) (*machin
 	return r, nil
 }
 
-func newcomer(dir, name, own, member, token string) node.Config {
+func newcomer(dir, name, own, member, token, secretFile string) node.Config {
 	return node.Config{
 		Dir: dir, Name: name, Meta: "http://" + own, JoinAs: own,
 		Joining: node.Joining{Via: []string{member}, Token: token},
+		TLS:     secure.Files{Secret: secretFile},
 	}
 }
 
@@ -85,12 +87,12 @@ func TestAMachineGrowsOnSharedPorts(t *testing.T) {
 	require.NoError(t, err)
 	url := fmt.Sprintf("http://%v/paxon", first.Node().Addr())
 	join := func(name, token string) (*machine.Replica[tally], error) {
-		return start(func(own string) node.Config { return newcomer(t.TempDir(), name, own, url, token) })
+		return start(func(own string) node.Config { return newcomer(t.TempDir(), name, own, url, token, "") })
 	}
 
 	_, err = join("stranger", "wrong")
 	require.ErrorContains(t, err, "answered 401: an unknown token")
-	plain := newcomer(t.TempDir(), "plain", "127.0.0.1:1", url, "secret")
+	plain := newcomer(t.TempDir(), "plain", "127.0.0.1:1", url, "secret", "")
 	_, err = plain.Enroll(ctx)
 	require.ErrorContains(t, err, "expected the program that the members run")
 	require.Len(t, first.Node().Members(), 1)

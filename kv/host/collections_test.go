@@ -16,7 +16,7 @@ import (
 	"paxon/node/secure"
 )
 
-// BenchmarkCollections has the figures of docs/store.md for large hashes and sorted sets. One client sends
+// BenchmarkCollections has the figures of kv/README.md for large hashes and sorted sets. One client sends
 // one command at a time, to three processes in this program or to a redis-server. All of them fsync.
 func BenchmarkCollections(b *testing.B) {
 	for _, store := range []string{"redis", host.OrderedEngine, host.DefaultEngine} {
