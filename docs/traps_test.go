@@ -82,7 +82,8 @@ func TestTrapsOfTheFamilyHaveBrokenVersions(t *testing.T) {
 	traps, without := trapsOfPage(t), []string{"Q30", "M7", "M9", "M10"}
 	for series, count := range map[string]int{"C": 6, "D": 9, "E": 7, "K": 4, "M": 10, "Q": 32} {
 		for n := 1; n <= count; n++ {
-			require.Contains(t, traps, series+strconv.Itoa(n), "expected a row in internal/killboard/traps.md")
+			const advice = "expected a row in internal/killboard/traps.md"
+			require.Contains(t, traps, series+strconv.Itoa(n), advice)
 		}
 		for trap, parts := range traps {
 			if strings.HasPrefix(trap, series) {
