@@ -154,6 +154,16 @@ func TestWhyNeedsEvidence(t *testing.T) {
 			p2 >p3 RELAYED(L1,2.p3.1)` + missed,
 			wrote + `p3 then read ⊥ in L1, round 2.p3.1.`,
 		},
+		"a quorum of which one answer comes inside another message": {
+			`
+			p1 invoke write(1.p1.1, "X")
+			p1 >p1 ackWRITE(L1,1.p1.1)
+			p2 >p1 Votes(From:[p2])
+			p1 return write(1.p1.1) commit
+			p3 invoke read(2.p3.1)
+			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
+			`p1 wrote "X" in L1, round 1.p1.1. ` + read,
+		},
 		"an own copy that counts without a message": {
 			`
 			p1 invoke write(1.p1.1, "X")

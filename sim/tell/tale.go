@@ -201,7 +201,8 @@ func answerOf(all []answer, p process.ID) int {
 	return -1
 }
 
-// quorum names the copies or the shared disks that have answered a read or a write.
+// quorum names the copies or the shared disks that have answered a read or a write. It names no copy if
+// the trace may show only some of them.
 func (t *tale) quorum(o *operation) (names []string) {
 	for _, e := range t.events[o.begin:o.end] {
 		if e.Event == "written" && e.Process == o.process && instanceOf(e) == o.Instance {
@@ -209,10 +210,32 @@ func (t *tale) quorum(o *operation) (names []string) {
 		}
 	}
 	slices.Sort(names)
-	for _, a := range t.answers(o) {
-		names = append(names, a.from.String())
+	if t.showsAllAnswers(o) {
+		for _, a := range t.answers(o) {
+			names = append(names, a.from.String())
+		}
 	}
 	return slices.Compact(names)
+}
+
+// showsAllAnswers says whether the process of an operation received only messages of Paxos itself meanwhile.
+// A message of a season may carry acknowledgements, and its text need not show them.
+func (t *tale) showsAllAnswers(o *operation) bool {
+	return t.find("receive", o.begin, o.end, func(e sim.TraceEvent) bool {
+		return e.To == o.process && e.Reason == "" && !ofPaxos(Name(e.Text))
+	}) < 0
+}
+
+// ofPaxos says whether a message belongs to the links, Ω, the registers or the broadcast.
+func ofPaxos(name string) bool {
+	switch name {
+	case "ACK", "RESTARTED", "HEARTBEAT", "FAREWELL", "ASK", "RESPONSE",
+		"READ", "ackREAD", "nackREAD", "WRITE", "ackWRITE", "nackWRITE",
+		"READALL", "ackREADALL", "nackREADALL",
+		"FORWARD", "DECISION", "PULL", "UPDATE", "PULLBASE", "BASE", "AMEND":
+		return true
+	}
+	return false
 }
 
 // recorded finds the "put" or "durable" of a record of p that holds a read or a write, before an event.
