@@ -82,7 +82,7 @@ func (p *premise) comparePairs(ctx context.Context) *doubt {
 
 // brief is a message without its arguments, which may hold a whole batch.
 func (m *message) brief() string {
-	name, _, _ := strings.Cut(fmt.Sprint(m.body), "(")
+	name, _, _ := strings.Cut(sim.Print(m.body), "(")
 	return fmt.Sprintf("%s from %v", name, m.from)
 }
 

@@ -160,7 +160,7 @@ func (x *search) find(s state, line string) (found choice, missing *ScheduleErro
 	missing = &ScheduleError{Text: line}
 	x.space.choices(s, func(c choice) {
 		text := x.space.text(s, c)
-		if text == line && missing != nil {
+		if missing != nil && (text == line || x.isUnnamedReceipt(s, c, line)) {
 			found, missing = c, nil
 		} else if missing != nil {
 			missing.Choices = append(missing.Choices, text)

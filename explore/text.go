@@ -2,23 +2,38 @@ package explore
 
 import (
 	"fmt"
+	"strings"
 
 	"paxon/process"
+	"paxon/sim"
 )
 
 // text is a choice as a line of a schedule, which no two choices of a state share.
 func (x *search) text(s state, c choice) string {
-	text := x.inputText(x.locals.at(s[c.process-1]), c)
-	if c.in.kind != receive {
-		return text
+	if c.in.kind == receive {
+		return x.receiptText(s, c, sim.Print)
 	}
+	return x.inputText(x.locals.at(s[c.process-1]), c)
+}
+
+// receiptText is the line of a choice that receives a message. The function shows the bodies of messages.
+func (x *search) receiptText(s state, c choice, show func(body any) string) string {
 	m := x.messages.at(c.in.a)
+	shown := m.text(show)
+	text := fmt.Sprintf("%v receives %s", c.process, shown)
 	for _, id := range s[x.at.messages:] {
-		if o := x.messages.at(id); o != m && o.to == m.to && o.String() == m.String() {
+		if o := x.messages.at(id); o != m && o.to == m.to && o.text(show) == shown {
 			return fmt.Sprintf("%s (%08x)", text, uint32(m.hashes[0].Lo))
 		}
 	}
 	return text
+}
+
+// isUnnamedReceipt says whether a line is a choice as the releases up to 563d37ee stored it. They left out
+// the names of a message and of its fields, unless it had a String method.
+func (x *search) isUnnamedReceipt(s state, c choice, line string) bool {
+	return x.space == space(x) && c.in.kind == receive && strings.Contains(line, " receives {") &&
+		x.receiptText(s, c, func(body any) string { return fmt.Sprint(body) }) == line
 }
 
 func (x *search) inputText(l *local, c choice) string {

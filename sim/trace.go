@@ -186,8 +186,7 @@ func text(m any) string {
 	return traced.Note(printed(m), look.Like, look.Label, value)
 }
 
-// printed is what the String method of a message or record says. A struct without one is shown as the name of
-// its type with its fields.
+// printed is the text of a message or record. A packet without a message only acknowledges.
 func printed(m any) string {
 	if m == nil {
 		return "ACK"
@@ -195,10 +194,16 @@ func printed(m any) string {
 	if proposal, is := proposalText(m); is {
 		return proposal
 	}
+	return Print(m)
+}
+
+// Print is what the String method of a message or record says. A struct without one is shown as the name of
+// its type with its fields. Traces and the steps of a search show messages in this way.
+func Print(m any) string {
 	_, says := m.(fmt.Stringer)
-	if t := reflect.TypeOf(m); !says && t.Kind() == reflect.Struct {
+	if v := reflect.ValueOf(m); !says && v.Kind() == reflect.Struct {
 		fields := fmt.Sprintf("%+v", m)
-		return t.Name() + "(" + fields[1:len(fields)-1] + ")"
+		return v.Type().Name() + "(" + fields[1:len(fields)-1] + ")"
 	}
 	return fmt.Sprint(m)
 }
