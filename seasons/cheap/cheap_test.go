@@ -45,7 +45,9 @@ func TestHalfTheBytesAndIdleAuxiliaries(t *testing.T) {
 			require.NoError(t, err)
 			require.EqualValues(t, f, loads[0].Copies, name)
 			for i := 1; i < len(loads); i += 2 {
-				require.Zero(t, loads[i], "%s: p%d", name, i+1)
+				l := loads[i]
+				l.Sent, l.Received = 0, 0 // An auxiliary follows the checkpoints.
+				require.Zero(t, l, "%s: p%d", name, i+1)
 			}
 		}
 	}

@@ -46,12 +46,19 @@ func (c *counter) reset() {
 
 // Message counts a packet between two processes, unless it is sent because of time.
 func (c *counter) Message(from, to process.ID, p retransmit.Packet) []time.Duration {
-	switch p.Body.(type) {
-	case nil, omega.Heartbeat, interface{ Periodic() }:
-	default:
+	if !periodic(p) {
 		c.messages++
 	}
 	return c.prompt.Message(from, to, p)
+}
+
+// periodic says whether a packet is sent because of time.
+func periodic(p retransmit.Packet) bool {
+	switch p.Body.(type) {
+	case nil, omega.Heartbeat, interface{ Periodic() }:
+		return true
+	}
+	return false
 }
 
 func (c *counter) event(e sim.TraceEvent) {

@@ -1,7 +1,7 @@
 // Package costs counts what a delivered message costs in a stable period of a composition: communication
 // steps, messages and forced logs. The paper compares its variants in this way.
 //
-//	Implements   Count
+//	Implements   Count; Loads, which has the share of each process
 //	Uses         sim: a world without faults. A message takes a millisecond, an fsync a microsecond, and
 //	             a read of a shared disk a nanosecond. So a duration says how many of each came one after
 //	             the other. A second run swaps the first two units, because a message can hide an fsync.

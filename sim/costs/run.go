@@ -2,6 +2,7 @@ package costs
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"paxon/process"
@@ -56,6 +57,7 @@ type run struct {
 	world       *sim.World
 	monitor     *sim.Monitor
 	broadcaster process.ID
+	length      int // The least length of a payload.
 	sent        int
 	refused     error
 }
@@ -78,6 +80,7 @@ func (r *run) load(atATime, messages int) {
 
 func (r *run) broadcast(then func()) {
 	payload := fmt.Sprintf("m%d", r.sent)
+	payload += strings.Repeat(".", max(0, r.length-len(payload)))
 	p, ok := r.world.Host(r.broadcaster).Actor().(*seasons.Process)
 	if !ok {
 		r.refused = fmt.Errorf("%v does not run a composition", r.broadcaster)
