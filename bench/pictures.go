@@ -12,10 +12,14 @@ import (
 // Draw draws the report into an existing directory, with the files of plot.Style.Save for each picture. For
 // each number that differs between the points, it draws the messages a second and the latencies by that
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.
-// Points with faults have one picture, faults, with their timelines side by side.
+// Points with faults have one picture, faults, with their timelines side by side. The costs of each process
+// are in the file processes.csv.
 func (r Report) Draw(dir string, style plot.Style) error {
 	if len(r.Points) == 0 {
 		return nil
+	}
+	if err := r.saveEachProcess(dir); err != nil {
+		return err
 	}
 	if r.faulty() {
 		return style.SaveSheet(dir, "faults", r.faultSheet())

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -222,9 +223,14 @@ func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, err
 // account adds what the processes have used.
 func (m measurement) account(r *Repetition, s Setting) {
 	var sum usage
+	each := map[process.ID]usage{}
 	peaks := map[string]uint64{} // By the members of a child. A restart does not add to the peak.
 	add := func(child *remote, after usage, peak uint64) {
-		sum = sum.plus(after.since(m.before[child].Used))
+		used := after.since(m.before[child].Used)
+		sum = sum.plus(used)
+		if len(child.nodes) == 1 {
+			each[child.nodes[0]] = each[child.nodes[0]].plus(used)
+		}
 		members := fmt.Sprint(child.nodes)
 		peaks[members] = max(peaks[members], peak)
 	}
@@ -246,6 +252,8 @@ func (m measurement) account(r *Repetition, s Setting) {
 		r.Forces = float64(sum.Forces) / messages
 	}
 	r.WireBytes, r.Packets = float64(sum.WireBytes)/messages, float64(sum.Packets)/messages
+	r.Detail = cmp.Or(r.Detail, &Detail{})
+	r.EachProcess = costsOfEach(each, messages, s.Fsync)
 }
 
 // timeline adds up the slices of all loads.

@@ -110,6 +110,9 @@ type Detail struct {
 	// Latencies has each latency in nanoseconds, to three digits, and how often it was measured.
 	Latencies [][2]int64 `json:"latencyHistogramNanoseconds,omitempty"`
 	Timeline  []Instant  `json:"timeline,omitempty"`
+	// EachProcess has the costs of each process, in the order of their IDs. It is empty if they all run in
+	// one process of the operating system.
+	EachProcess []ProcessCosts `json:"eachProcess,omitempty"`
 }
 
 // instants are the slices of the time, if there are any.
