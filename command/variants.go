@@ -31,6 +31,7 @@ func addVariantFlag(f *pflag.FlagSet, p cli.Program, variant *string) {
 const (
 	countedProcesses = 3
 	countedWindow    = 4
+	mostCounted      = 25 // For --processes.
 )
 
 // titleColumns is the length of the longest name of a built-in variant.
@@ -39,6 +40,7 @@ const titleColumns = 29
 func newVariantsCommand(p cli.Program) *cobra.Command {
 	var asJSON, assumptions bool
 	var latency string
+	var processes int
 	c := &cobra.Command{
 		Use:   "variants",
 		Short: "List the variants of the algorithm, with their grades, assumptions and costs",
@@ -64,6 +66,9 @@ decide %d instances at a time. For a variant that refuses %d processes, the next
 larger number that it takes stands below its name. Where processes own the
 instances in turn, one process broadcasts one message at a time.
 
+--processes counts with another number. It also shows how many messages the
+busiest process sends and receives for one broadcast by the leader.
+
 --latency says which variant is fastest with a process in each of 2 to %d places,
 where its leader belongs, and what it costs. It prefers a variant whose members
 can change. It simulates the variants with each leader. The file has the round
@@ -82,6 +87,9 @@ trips in milliseconds, as a table or in lines such as
   paxon variants --latency places.csv`,
 		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if err := checkCounted(c.Flags(), processes, assumptions && !asJSON); err != nil {
+				return err
+			}
 			if c.Flags().Changed("latency") {
 				if assumptions {
 					return cli.Usagef("--assumptions with --latency: expected one of them")
@@ -91,7 +99,7 @@ trips in milliseconds, as a table or in lines such as
 			if assumptions && !asJSON {
 				return printAssumptions(c.OutOrStdout(), p.Catalog)
 			}
-			variants := listVariants(p.Catalog)
+			variants := listVariants(p.Catalog, processes, c.Flags().Changed("processes"))
 			if asJSON {
 				return printIndented(c.OutOrStdout(), variants)
 			}
@@ -100,9 +108,23 @@ trips in milliseconds, as a table or in lines such as
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print the list as JSON, with costs and assumptions")
 	c.Flags().BoolVar(&assumptions, "assumptions", false, "print what each variant assumes, not its costs")
+	c.Flags().IntVar(&processes, "processes", countedProcesses, "count the costs with `N` processes")
 	c.Flags().StringVar(&latency, "latency", "",
 		"find the best variant for the round trips in this CSV `FILE`")
 	return c
+}
+
+// checkCounted refuses a --processes that is out of range, or that would have no effect.
+func checkCounted(f *pflag.FlagSet, processes int, onlyAssumptions bool) error {
+	switch {
+	case !f.Changed("processes"):
+	case f.Changed("latency") || onlyAssumptions:
+		return cli.Usagef("--processes with --latency or --assumptions: expected one of them")
+	case processes < countedProcesses || processes > mostCounted:
+		return cli.Usagef("--processes %d: expected %d to %d; paxon bench --simulated takes more",
+			processes, countedProcesses, mostCounted)
+	}
+	return nil
 }
 
 func printIndented(w io.Writer, v any) error {
@@ -125,14 +147,23 @@ type jsonVariant struct {
 	Uncounted string      `json:"uncounted,omitempty"`
 	Leader    costs.Costs `json:"leaderBroadcasts"`
 	Another   costs.Costs `json:"anotherBroadcasts"`
+	// Busiest is the most messages that one process sends and receives for a broadcast by the leader.
+	// Only --processes counts it.
+	Busiest float64 `json:"messagesAtBusiest,omitempty"`
+
+	asked int // The number of processes that was asked for.
 }
 
-// listVariants counts the costs of all compositions.
-func listVariants(c *catalog.Catalog) []jsonVariant {
+// listVariants counts the costs of all compositions, with at least so many processes.
+func listVariants(c *catalog.Catalog, processes int, withBusiest bool) []jsonVariant {
 	var all []jsonVariant
 	for _, e := range c.All() {
-		v := describeVariant(c, e)
-		if err := v.count(e.Variant); err != nil {
+		v := describeVariant(c, e, processes)
+		err := v.count(e.Variant)
+		if err == nil && withBusiest {
+			err = v.countBusiest(e.Variant)
+		}
+		if err != nil {
 			v.Processes, v.Uncounted = 0, err.Error()
 		}
 		all = append(all, v)
@@ -141,17 +172,17 @@ func listVariants(c *catalog.Catalog) []jsonVariant {
 }
 
 // describeVariant gives all of a composition but its costs, which need a simulation.
-func describeVariant(c *catalog.Catalog, e catalog.Entry) jsonVariant {
+func describeVariant(c *catalog.Catalog, e catalog.Entry, processes int) jsonVariant {
 	return jsonVariant{
 		Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes,
 		Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "", KnownAs: c.KnownAs(e.Name),
-		Processes: leastProcesses(e.Variant),
+		Processes: leastProcesses(e.Variant, processes), asked: processes,
 	}
 }
 
-// leastProcesses is the least number that a variant takes from countedProcesses on, 0 if there is none.
-func leastProcesses(v seasons.Variant) int {
-	for n := countedProcesses; n <= simcmd.MaxProcesses; n++ {
+// leastProcesses is the least number that a variant takes from a given one on, 0 if there is none.
+func leastProcesses(v seasons.Variant, from int) int {
+	for n := from; n <= simcmd.MaxProcesses; n++ {
 		if v.Check(n) == nil {
 			return n
 		}
@@ -162,7 +193,7 @@ func leastProcesses(v seasons.Variant) int {
 // count counts the costs with v.Processes processes.
 func (v *jsonVariant) count(of seasons.Variant) error {
 	if v.Processes == 0 {
-		return fmt.Errorf("it takes none of %d to %d processes", countedProcesses, simcmd.MaxProcesses)
+		return fmt.Errorf("it takes none of %d to %d processes", v.asked, simcmd.MaxProcesses)
 	}
 	config := costs.Config{Variant: of, Processes: v.Processes, Window: countedWindow, Leader: true}
 	if of.Stride != nil { // Its window holds fewer messages than instances.
@@ -181,6 +212,15 @@ func (v *jsonVariant) count(of seasons.Variant) error {
 	return err
 }
 
+// countBusiest finds the process with the most messages.
+func (v *jsonVariant) countBusiest(of seasons.Variant) error {
+	loads, err := costs.Loads(of, v.Processes)
+	for _, l := range loads {
+		v.Busiest = max(v.Busiest, l.Sent+l.Received)
+	}
+	return err
+}
+
 // printVariants prints the list for people, in 100 columns.
 func printVariants(w io.Writer, variants []jsonVariant) error {
 	t := grid.New("variant", "grade", "decision", "delivery", "messages", "fsyncs")
@@ -194,7 +234,11 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 		if stable := v.Another.Stable; stable != (costs.Path{}) {
 			delivery += "\nstable after\n" + inLines(stable)
 		}
-		t.Add(v.title(), v.Grade, inLines(v.Leader.Decision), delivery, v.Another.Messages, v.Another.Forced)
+		var messages any = v.Another.Messages
+		if v.Busiest > 0 {
+			messages = fmt.Sprintf("%.4g\nbusiest:\n%.4g", v.Another.Messages, v.Busiest)
+		}
+		t.Add(v.title(), v.Grade, inLines(v.Leader.Decision), delivery, messages, v.Another.Forced)
 	}
 	_, err := fmt.Fprintf(w, "%s\nA delay is one message delay. The flag --assumptions shows what each "+
 		"variant assumes.\n", t.For(w))
@@ -207,7 +251,7 @@ func printAssumptions(w io.Writer, c *catalog.Catalog) error {
 	t := grid.New("variant", "assumes")
 	t.Wrap(assumesColumns, 1)
 	for _, e := range c.All() {
-		v := describeVariant(c, e)
+		v := describeVariant(c, e, countedProcesses)
 		t.Rule()
 		t.Add(v.title(), strings.Join(v.Assumes, ";\n"))
 	}
@@ -224,7 +268,7 @@ func (v *jsonVariant) title() string {
 	if v.KnownAs != "" {
 		title += "\n  " + strings.ReplaceAll(grid.Wrapped(v.KnownAs, titleColumns-2), "\n", "\n  ")
 	}
-	if v.Processes > countedProcesses {
+	if v.Processes > v.asked {
 		title += fmt.Sprintf("\n(%d processes)", v.Processes)
 	}
 	return title

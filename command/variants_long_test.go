@@ -4,6 +4,7 @@ package command
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -58,4 +59,23 @@ func TestVariantsForPeople(t *testing.T) {
 	require.Regexp(t, `│ fall\+spring \(default\) +│ production `, out)
 	require.Regexp(t, `│ cheap\+fall\+spring +│ experimental `, out)
 	require.Regexp(t, `│ vertical +│ for teaching `, out)
+}
+
+func TestVariantsWithMoreProcesses(t *testing.T) {
+	var all []jsonVariant
+	require.NoError(t, json.Unmarshal([]byte(listed(t, "--processes", "5", "--json")), &all))
+	byName := map[string]jsonVariant{}
+	for _, v := range all {
+		require.Empty(t, v.Uncounted, v.Name)
+		require.GreaterOrEqual(t, v.Processes, 5, v.Name)
+		byName[v.Name] = v
+	}
+	const each = 3 // WRITE, its acknowledgement and DECISION.
+	require.InDelta(t, 4*each, byName["fall+spring"].Leader.Messages, 0)
+	require.InDelta(t, 4*each, byName["fall+spring"].Busiest, 0)
+
+	var out strings.Builder
+	require.NoError(t, printVariants(&out, all))
+	require.Contains(t, out.String(), "busiest:")
+	requireColumns(t, out.String())
 }

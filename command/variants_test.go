@@ -80,3 +80,14 @@ func TestVariantsTakesNoArguments(t *testing.T) {
 	root.SetErr(&bytes.Buffer{})
 	require.Equal(t, shell.StatusUsage, shell.Run(t.Context(), root, []string{"variants", "x"}))
 }
+
+func TestVariantsRefusesProcessesThatItCannotCount(t *testing.T) {
+	for _, flags := range []string{"2", "26", "5 --assumptions", "5 --latency places.csv"} {
+		var problems bytes.Buffer
+		root := newRootCommand(cli.Program{})
+		root.SetErr(&problems)
+		args := strings.Fields("variants --processes " + flags)
+		require.Equal(t, shell.StatusUsage, shell.Run(t.Context(), root, args))
+		require.Contains(t, problems.String(), "--processes")
+	}
+}
