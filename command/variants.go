@@ -31,7 +31,7 @@ func addVariantFlag(f *pflag.FlagSet, p cli.Program, variant *string) {
 const (
 	countedProcesses = 3
 	countedWindow    = 4
-	mostCounted      = 25 // For --processes.
+	mostCounted      = 9 // For --processes. Counting all variants then takes some seconds.
 )
 
 // titleColumns is the length of the longest name of a built-in variant.
@@ -66,7 +66,7 @@ decide %d instances at a time. For a variant that refuses %d processes, the next
 larger number that it takes stands below its name. Where processes own the
 instances in turn, one process broadcasts one message at a time.
 
---processes counts with another number. It also shows how many messages the
+--processes counts with up to %d. It also shows how many messages the
 busiest process sends and receives for one broadcast by the leader.
 
 --latency says which variant is fastest with a process in each of 2 to %d places,
@@ -74,7 +74,7 @@ where its leader belongs, and what it costs. It prefers a variant whose members
 can change. It simulates the variants with each leader. The file has the round
 trips in milliseconds, as a table or in lines such as
 "Paris,Tokyo,217" (docs/benchmarks.md).`,
-			countedProcesses, countedWindow, countedProcesses, regions.MaxPlaces),
+			countedProcesses, countedWindow, countedProcesses, mostCounted, regions.MaxPlaces),
 		Example: `  paxon variants
 
   # What each variant needs of its processes, disks and clocks.

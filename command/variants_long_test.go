@@ -66,8 +66,9 @@ func TestVariantsWithMoreProcesses(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(listed(t, "--processes", "5", "--json")), &all))
 	byName := map[string]jsonVariant{}
 	for _, v := range all {
-		require.Empty(t, v.Uncounted, v.Name)
-		require.GreaterOrEqual(t, v.Processes, 5, v.Name)
+		if v.Processes < 5 {
+			require.Contains(t, v.Uncounted, "it takes none of 5 to", v.Name)
+		}
 		byName[v.Name] = v
 	}
 	const each = 3 // WRITE, its acknowledgement and DECISION.

@@ -82,7 +82,7 @@ func TestVariantsTakesNoArguments(t *testing.T) {
 }
 
 func TestVariantsRefusesProcessesThatItCannotCount(t *testing.T) {
-	for _, flags := range []string{"2", "26", "5 --assumptions", "5 --latency places.csv"} {
+	for _, flags := range []string{"2", "10", "5 --assumptions", "5 --latency places.csv"} {
 		var problems bytes.Buffer
 		root := newRootCommand(cli.Program{})
 		root.SetErr(&problems)
