@@ -31,7 +31,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 	t.Parallel()
 	public, err := laws.PublicPackages(os.DirFS("../../.."))
 	require.NoError(t, err)
-	assert.Len(t, public, 136, "public packages")
+	assert.Len(t, public, 138, "public packages")
 	exported := func(of reflect.Type) (fields int) {
 		for f := range of.Fields() {
 			if f.IsExported() {
