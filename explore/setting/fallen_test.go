@@ -1,6 +1,7 @@
 package setting_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -84,4 +85,21 @@ func falls(t *testing.T, f setting.Fallen) setting.Schedule {
 	require.NoError(t, err)
 	require.Equal(t, r.Violation, violation)
 	return s
+}
+
+// This schedule is as a release stored it, without the names of its messages.
+func TestAReplayNamesMessagesWithoutAStringMethod(t *testing.T) {
+	s, err := setting.ReadFile("../testdata/collection-by-value.txt")
+	require.NoError(t, err)
+	c, err := s.Setting.Config()
+	require.NoError(t, err)
+	at := slices.IndexFunc(s.Choices, func(line string) bool { return strings.Contains(line, " receives {") })
+	require.Positive(t, at)
+
+	_, err = explore.Replay(c, append(s.Choices[:at:at], "no such choice"), nil)
+	var missing *explore.ScheduleError
+	require.ErrorAs(t, err, &missing)
+	choices := strings.Join(missing.Choices, "\n")
+	require.NotContains(t, choices, " receives {")
+	require.Regexp(t, `p2 receives \w+\(\w+:1099511627780 `, choices)
 }
