@@ -224,7 +224,7 @@ linters:
         kv:
           list-mode: strict
           files: ["${config-path}/kv/*.go", "!$test"]
-          allow: [$gostd, github.com/sirupsen/logrus, golang.org/x/sync]
+          allow: [$gostd, github.com/sirupsen/logrus, golang.org/x/sync, paxon/kv/internal/clock]
         redis:
           list-mode: strict
           files: ["${config-path}/kv/redis/*.go", "!$test"]
@@ -279,6 +279,7 @@ linters:
             - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
+            - "!${config-path}/internal/inquiry/*.go" # Travels with the logger of a host.
             - "!${config-path}/internal/lasting/*.go" # Travels with the logger of a host.
             - "!${config-path}/internal/tooling/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.

@@ -78,8 +78,8 @@ func (p *predictor) options(s Setting, longest time.Duration) seasons.Options {
 		return s.options(longest, p.run.Suspicion)
 	}
 	const small = 25
-	slower := time.Duration((s.Processes*s.Processes-1)/(small*small) + 1)
-	o := s.options(longest, max(slower*suspicion, suspectedAfter*longest))
+	slower := (s.Processes*s.Processes-1)/(small*small) + 1
+	o := s.options(longest, max(time.Duration(slower)*suspicion, suspectedAfter*longest))
 	if s.Processes > small {
 		o.Omega.Failover = omega.ByTimeout
 	}

@@ -29,12 +29,12 @@ func (l *lock) Begin(context.Context, string, func(Item) (Item, any)) func() (It
 
 // A lock of 33 s ends when the slower clock has counted 33 s. The monotonic clock is that of the test.
 func TestALifetimeWaitsForBothClocks(t *testing.T) {
-	for gain, end := range map[time.Duration]time.Duration{1: 36 * time.Second, -1: 33 * time.Second} {
+	for gain, end := range map[int]time.Duration{1: 36 * time.Second, -1: 33 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
 			engine, began := &lock{}, time.Now()
 			x := NewExpiry(engine, time.Second, logrus.New())
 			x.now = func() clock.Moment {
-				return clock.Moment{Time: time.Now(), Lead: gain * time.Since(began) / 12}
+				return clock.Moment{Time: time.Now(), Lead: time.Duration(gain) * time.Since(began) / 12}
 			}
 			go x.Run(t.Context())
 			item := Item{Exists: true, Version: 1, Value: Value{TTL: 33 * time.Second}.Encode()}

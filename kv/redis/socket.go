@@ -61,8 +61,10 @@ func (c *client) readAhead() {
 	}
 	b := c.server.buffers.get(longBuffer)[:longBuffer]
 	n, err := c.conn.Read(b) // After an error, the next read ends the connection.
-	for more := 0; err == nil && n < len(b) && c.cutShort(); n += more {
+	for err == nil && n < len(b) && c.cutShort() {
+		var more int
 		more, err = c.conn.Read(b[n:])
+		n += more
 	}
 	if n == 0 {
 		c.server.buffers.put(b)
