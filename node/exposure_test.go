@@ -95,11 +95,11 @@ func TestOpenSparesAPortThatIsProtectedOrTrusted(t *testing.T) {
 func TestMistakesInTheKeysForPorts(t *testing.T) {
 	secret := secure.Files{Secret: "s"}
 	for says, change := range map[string]func(*node.Config){
-		`trustedNetwork: "all"`:       func(c *node.Config) { c.TrustedNetwork = []string{"all"} },
-		`apiHosts: "*.example.com"`:   func(c *node.Config) { c.APIHosts = []string{"*.example.com"} },
-		"tls: secret: one beside":     func(c *node.Config) { c.TLS = secure.Files{Secret: "s", CA: "ca"} },
-		"apiTLS: secret: s: expected": func(c *node.Config) { c.APITLS = secret },
-		"joining: tls: secret: s": func(c *node.Config) {
+		`trustedNetwork: "all"`:     func(c *node.Config) { c.TrustedNetwork = []string{"all"} },
+		`apiHosts: "*.example.com"`: func(c *node.Config) { c.APIHosts = []string{"*.example.com"} },
+		"tls: secret: one beside":   func(c *node.Config) { c.TLS = secure.Files{Secret: "s", CA: "ca"} },
+		"apiTLS: secret: given":     func(c *node.Config) { c.APITLS = secret },
+		"joining: tls: secret: given": func(c *node.Config) {
 			c.Peers, c.JoinAs = nil, "127.0.0.1:1"
 			c.Joining = node.Joining{Via: []string{"https://127.0.0.1:2"}, TLS: secret}
 		},
