@@ -8,6 +8,7 @@ import (
 	"io"
 	"strings"
 
+	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
@@ -99,7 +100,7 @@ trips in milliseconds, as a table or in lines such as
 			if assumptions && !asJSON {
 				return printAssumptions(c.OutOrStdout(), p.Catalog)
 			}
-			variants := listVariants(p.Catalog, processes, c.Flags().Changed("processes"))
+			variants := listVariants(c.ErrOrStderr(), p.Catalog, processes, c.Flags().Changed("processes"))
 			if asJSON {
 				return printIndented(c.OutOrStdout(), variants)
 			}
@@ -154,10 +155,16 @@ type jsonVariant struct {
 	asked int // The number of processes that was asked for.
 }
 
-// listVariants counts the costs of all compositions, with at least so many processes.
-func listVariants(c *catalog.Catalog, processes int, withBusiest bool) []jsonVariant {
+// listVariants counts the costs of all compositions, with at least so many processes. It shows its progress
+// if notes is a terminal.
+func listVariants(notes io.Writer, c *catalog.Catalog, processes int, withBusiest bool) []jsonVariant {
+	entries := c.All()
+	bar := cli.NewBar(notes, int64(len(entries)), progressbar.OptionShowCount())
+	defer bar.Clear()
 	var all []jsonVariant
-	for _, e := range c.All() {
+	for done, e := range entries {
+		bar.Describe("counting %s", e.Name)
+		bar.Set(int64(done))
 		v := describeVariant(c, e, processes)
 		err := v.count(e.Variant)
 		if err == nil && withBusiest {
