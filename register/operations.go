@@ -105,7 +105,15 @@ func (o *operations) acked(from process.ID, m AckRead) {
 		o.best = m
 	}
 	if _, reading := o.request.(Read); o.array.config.enough(o.instance, reading, o.members(), o.acks) {
+		o.report(reading) // For the explanation of a violation.
 		o.finish(o.best.Value, true, Round{})
+	}
+}
+
+// report tells Config.Counted the quorum of the operation in flight.
+func (o *operations) report(reading bool) {
+	if counted := o.array.config.Counted; counted != nil {
+		counted(Count{Instance: o.instance, Round: o.request.round(), Reading: reading, Acked: o.acks})
 	}
 }
 

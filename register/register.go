@@ -94,6 +94,17 @@ type Config struct {
 	Promised func(l Instance) Round
 	// Built is called by New and NewCrashStop, so that a host finds copies below wrappers. It may be nil.
 	Built func(r *Registers)
+	// Counted is called when a read or a write commits, just before its done. The explanation of a violation
+	// names only the processes that it was told. It is nil on real hosts.
+	Counted func(c Count)
+}
+
+// Count is the quorum with which a read or a write has committed.
+type Count struct {
+	Instance Instance
+	Round    Round
+	Reading  bool
+	Acked    []process.ID // In any order. The slice is valid only during the call of Config.Counted.
 }
 
 // WindowAt is W of instance l: permission for l + W comes with its write.

@@ -104,11 +104,7 @@ func (m *Monitor) observe(o Observation) {
 		return
 	}
 	o.Incarnation = m.world.Host(o.Process).incarnation
-	if m.world.Trace != nil {
-		if e, ok := o.Event(); ok {
-			m.world.Trace.Event(m.world.now, e)
-		}
-	}
+	m.world.Trace.Observed(m.world.now, o)
 	if claims := m.world.Host(o.Process).claims; claims != nil && o.Kind == Deliver {
 		claims.Deliver(o.Instance, o.Value)
 	}
@@ -196,7 +192,7 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 	v := *of.parts
 	m.plan, m.options = of, o
 	m.assume(of)
-	watched := m.watchHeartbeats(watchVariant(v, m.observe))
+	watched := m.watchHeartbeats(watchVariant(m.world.traceCounts(v), m.observe))
 	if m.edits != nil {
 		watched = WatchMembers(watched, m.observe)
 	}

@@ -85,7 +85,8 @@ func (s *Session) rigOf(u Subject) Rig {
 	v, o := s.steered(u.Variant), options(s.schedule.Limits)
 	if level := s.schedule.Level; level == LevelRegister || level == LevelConsensus {
 		s.player.monitor.Assume(v)
-		r := lower{s.world, s.player.monitor, watchVariant(v, s.player.monitor.observe), o, level}
+		watched := watchVariant(s.world.traceCounts(v), s.player.monitor.observe)
+		r := lower{s.world, s.player.monitor, watched, o, level}
 		s.world.Build = r.build
 		return r
 	}

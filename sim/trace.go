@@ -21,6 +21,7 @@ type Trace struct {
 	held *[]TraceEvent // Those that wait for an earlier one; nil if none do.
 
 	values *valueNames // Of its world.
+	commit commit      // The last one that Counted was told, until its return is written.
 }
 
 // NewTrace makes a trace that writes to out.
@@ -54,7 +55,7 @@ func (t *Trace) Err() error { return t.err }
 //	broadcast, outcome       Process, Text
 //	fact                     Process, Text: see process.Fact; a line of seasons.Host.Log follows "logs "
 //	deliver                  Process, Instance, Text
-//	invoke, return           Process, Instance, Text
+//	invoke, return           Process, Instance, Text; a read or a write that commits may have Counted
 //	leader                   Process, To (0 for none): the output of its leader election has changed
 //	failover                 Process, Text: its setting, after a start (timeout, hints, doubt)
 //	hint                     Process, To: the process that may have crashed
@@ -81,6 +82,8 @@ type TraceEvent struct {
 	Key         uint64              `json:"key,omitempty"`
 	Text        string              `json:"text,omitempty"`
 	Reason      string              `json:"reason,omitempty"`
+	// Counted is the quorum that the registers have reported to register.Config.Counted, such as "p1, p3".
+	Counted string `json:"counted,omitempty"`
 }
 
 func (t *Trace) write(at time.Duration, e TraceEvent) {

@@ -85,6 +85,22 @@ func (r registers) onAck(from process.ID, m register.AckWrite) {
 	}
 }
 
+// withAllVotes wraps register.Config.Counted, which may be nil. The registers below commit with the first
+// votes that onAck releases, but the write has waited for the others too.
+func withAllVotes(counted func(register.Count), writes map[register.Instance]*write) func(register.Count) {
+	if counted == nil {
+		return nil
+	}
+	return func(c register.Count) {
+		if w := writes[c.Instance]; w != nil && !c.Reading {
+			all := slices.Concat(c.Acked, slices.Sorted(maps.Keys(w.acks)))
+			slices.Sort(all)
+			c.Acked = slices.Compact(all)
+		}
+		counted(c)
+	}
+}
+
 // keepValue is HS2. It replaces a hash by its value, if the copy holds that.
 func (r registers) keepValue(m register.Write) register.Write {
 	lowest := register.Round{Incarnation: 1}

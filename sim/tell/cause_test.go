@@ -61,7 +61,8 @@ func search(t *testing.T, c sim.Config, scene func(trace []sim.TraceEvent) bool)
 }
 
 // traceOf reads events of instance 1, one a line: a process, the kind of event, and its text. "p1 >p2 TEXT"
-// is a message that arrives, and "p1 -p2 TEXT" one that is lost.
+// is a message that arrives, and "p1 -p2 TEXT" one that is lost. A return ends with " counting " and its
+// quorum, if it has recorded one.
 func traceOf(lines string) (trace []sim.TraceEvent) {
 	id := func(name string) process.ID {
 		n, _ := strconv.ParseUint(name[1:], 10, 32)
@@ -71,7 +72,9 @@ func traceOf(lines string) (trace []sim.TraceEvent) {
 		p, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		kind, text, _ := strings.Cut(rest, " ")
 		if !strings.ContainsAny(kind, ">-") {
-			trace = append(trace, sim.TraceEvent{Event: kind, Process: id(p), Instance: 1, Text: text})
+			e := sim.TraceEvent{Event: kind, Process: id(p), Instance: 1}
+			e.Text, e.Counted, _ = strings.Cut(text, " counting ")
+			trace = append(trace, e)
 			continue
 		}
 		e := sim.TraceEvent{Event: "send", From: id(p), To: id(kind[1:]), Text: text}
@@ -90,12 +93,14 @@ func TestWhyNeedsEvidence(t *testing.T) {
 		written = `
 			p1 invoke write(1.p1.1, "X")
 			p2 >p1 ackWRITE(L1,1.p1.1)
-			p1 return write(1.p1.1) commit`
-		missed = `
-			p3 return read(2.p3.1) commit ⊥
+			p1 return write(1.p1.1) commit counting p2`
+		violated = `
 			p3 violation WC Write-commit: write(1.p1.1, "X") committed, but read(2.p3.1) returned ⊥`
-		wrote = `p1 wrote "X" in L1, round 1.p1.1, to p2. `
-		read  = `p3 then read ⊥ in L1, round 2.p3.1, from p2.`
+		missed = `
+			p3 return read(2.p3.1) commit ⊥ counting p2` + violated
+		counted = `p1 wrote "X" in L1, round 1.p1.1, having counted p2. `
+		wrote   = `p1 wrote "X" in L1, round 1.p1.1, to p2. `
+		read    = `p3 then read ⊥ in L1, round 2.p3.1, from p2.`
 	)
 	for name, c := range map[string]struct{ trace, want string }{
 		"a crash of a copy that reports a later round": {
@@ -120,7 +125,7 @@ func TestWhyNeedsEvidence(t *testing.T) {
 			p3 invoke read(2.p3.1)
 			p2 >p3 ackREAD(L1,2.p3.1,1.p1.1,"X")
 			p2 >p1 ackWRITE(L1,1.p1.1)
-			p1 return write(1.p1.1) commit` + missed,
+			p1 return write(1.p1.1) commit counting p2` + missed,
 			wrote + `p2 reported "X" to p3, but the read did not return it. ` + read,
 		},
 		"a promise that was never stored": {
@@ -128,7 +133,7 @@ func TestWhyNeedsEvidence(t *testing.T) {
 			p3 invoke read(2.p3.1)
 			p3 put copy(read=2.p3.1,written=0,⊥)
 			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)
-			p3 return read(2.p3.1) commit ⊥
+			p3 return read(2.p3.1) commit ⊥ counting p2
 			p2 crash` + written + `
 			p1 violation WC Write-commit: write(1.p1.1, "X") committed, but read(2.p3.1) returned ⊥`,
 			`p3 read ⊥ in L1, round 2.p3.1, from p2. p2 crashed, and restarted without its promise for ` +
@@ -140,7 +145,7 @@ func TestWhyNeedsEvidence(t *testing.T) {
 			p2 put copy(read=2.p3.1,written=0,⊥)
 			p2 durable copy(read=2.p3.1,written=0,⊥)
 			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)
-			p3 return read(2.p3.1) commit ⊥
+			p3 return read(2.p3.1) commit ⊥ counting p2
 			p2 crash` + written + `
 			p1 violation WC Write-commit: write(1.p1.1, "X") committed, but read(2.p3.1) returned ⊥`,
 			`p3 read ⊥ in L1, round 2.p3.1, from p2. p2 had acknowledged the READ of round 2.p3.1. ` +
@@ -152,13 +157,54 @@ func TestWhyNeedsEvidence(t *testing.T) {
 			p1 crash
 			p3 invoke read(2.p3.1)
 			p2 >p3 RELAYED(L1,2.p3.1)` + missed,
-			wrote + `p3 then read ⊥ in L1, round 2.p3.1.`,
+			wrote + `p3 then read ⊥ in L1, round 2.p3.1, having counted p2.`,
 		},
 		"a quorum of which one answer comes inside another message": {
 			`
 			p1 invoke write(1.p1.1, "X")
 			p1 >p1 ackWRITE(L1,1.p1.1)
 			p2 >p1 Votes(From:[p2])
+			p1 return write(1.p1.1) commit counting p1, p2
+			p3 invoke read(2.p3.1)
+			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
+			`p1 wrote "X" in L1, round 1.p1.1, having counted p1 and p2. ` + read,
+		},
+		"a relayed answer of a copy that crashes too early": {
+			`
+			p1 invoke write(1.p1.1, "X")
+			p2 put copy(read=0,written=1.p1.1,"X")
+			p3 >p1 Votes(From:[p2])
+			p1 return write(1.p1.1) commit counting p2
+			p2 crash
+			p3 invoke read(2.p3.1)
+			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
+			counted + `p2 crashed before "X" was on disk, and restarted without it. ` + read,
+		},
+		"a relayed answer that the copy never gave": {
+			`
+			p1 invoke write(1.p1.1, "X")
+			p3 >p1 Votes(From:[p2])
+			p1 return write(1.p1.1) commit counting p2
+			p3 invoke read(2.p3.1)
+			p2 put copy(read=2.p3.1,written=0,⊥)
+			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
+			counted + `p1 counted p2 for the WRITE of round 1.p1.1, but p2 had not stored it. ` + read,
+		},
+		"an answer that arrives and is not counted": {
+			`
+			p1 invoke write(1.p1.1, "X")
+			p2 >p1 ackWRITE(L1,1.p1.1)
+			p1 >p1 ackWRITE(L1,1.p1.1)
+			p1 return write(1.p1.1) commit counting p1
+			p3 invoke read(2.p3.1)
+			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
+			`p1 wrote "X" in L1, round 1.p1.1, to p1. ` +
+				`The quorums of round 1.p1.1 (p1) and round 2.p3.1 (p2) do not intersect. ` + read,
+		},
+		"registers that report no quorum": {
+			`
+			p1 invoke write(1.p1.1, "X")
+			p1 >p1 ackWRITE(L1,1.p1.1)
 			p1 return write(1.p1.1) commit
 			p3 invoke read(2.p3.1)
 			p2 >p3 ackREAD(L1,2.p3.1,0,⊥)` + missed,
@@ -167,12 +213,16 @@ func TestWhyNeedsEvidence(t *testing.T) {
 		"an own copy that counts without a message": {
 			`
 			p1 invoke write(1.p1.1, "X")
+			p1 put copy(read=0,written=1.p1.1,"X")
 			p1 durable copy(read=0,written=1.p1.1,"X")
 			p2 >p1 ackWRITE(L1,1.p1.1)
-			p1 return write(1.p1.1) commit
+			p1 return write(1.p1.1) commit counting p1, p2
 			p3 invoke read(2.p3.1)
-			p1 >p3 ackREAD(L1,2.p3.1,1.p1.1,"X")` + missed,
-			wrote + `p3 then read ⊥ in L1, round 2.p3.1, from p1.`,
+			p1 >p3 ackREAD(L1,2.p3.1,1.p1.1,"X")
+			p3 return read(2.p3.1) commit ⊥ counting p1` + violated,
+			`p1 wrote "X" in L1, round 1.p1.1, having counted p1 and p2. ` +
+				`p1 reported "X" to p3, but the read did not return it. ` +
+				`p3 then read ⊥ in L1, round 2.p3.1, from p1.`,
 		},
 		"rounds without incarnations, each used once": {`
 			p1 crash

@@ -11,20 +11,20 @@ import (
 	"paxon/sim"
 )
 
-// witness is a copy that has acknowledged two operations.
+// witness is a copy that two operations have counted.
 type witness struct {
 	process     process.ID
-	early, late *operation // In the order of its answers.
-	from, to    int        // The indices of these answers.
+	early, late *operation // In the order in which it took part in them.
+	from, to    int        // The indices at which it accepted the early one, and answered the late one.
 }
 
 // missed says why the quorums of two reads or writes did not tell one of the other. It blames a copy only if
-// the later answer of that copy contradicts the earlier one.
+// the later answer of that copy contradicts what it had accepted.
 func (t *tale) missed(a, b *operation) Reason {
-	common := t.witnesses(a, b)
-	if len(common) == 0 {
+	if len(shared(a, b)) == 0 {
 		return t.apart(a, b)
 	}
+	common := t.witnesses(a, b)
 	for _, crashed := range []bool{true, false} { // A crash between two answers explains most.
 		for _, w := range common {
 			if t.contradicts(w) && crashed == (t.crash(w.process, w.from, w.to) >= 0) {
@@ -32,22 +32,44 @@ func (t *tale) missed(a, b *operation) Reason {
 			}
 		}
 	}
+	if r := t.miscounted(a, b); r.Cause >= 0 || len(common) == 0 {
+		return r
+	}
 	return t.unheeded(common)
 }
 
-// witnesses lists the copies that have acknowledged both operations.
+// shared lists the copies that both operations have counted.
+func shared(a, b *operation) []process.ID {
+	notInB := func(p process.ID) bool { return !slices.Contains(b.counted, p) }
+	return slices.DeleteFunc(slices.Clone(a.counted), notInB)
+}
+
+// witnesses lists the shared copies of which the trace shows the later answer, and what came before it.
 func (t *tale) witnesses(a, b *operation) (all []witness) {
-	ofB := t.answers(b)
-	for _, one := range t.answers(a) {
-		switch other := answerOf(ofB, one.from); {
-		case other < 0:
-		case other > one.at:
-			all = append(all, witness{one.from, a, b, one.at, other})
-		default:
-			all = append(all, witness{one.from, b, a, other, one.at})
+	for _, p := range shared(a, b) {
+		w := witness{p, a, b, t.accepted(p, a), t.accepted(p, b)}
+		if w.to < w.from {
+			w = witness{p, b, a, w.to, w.from}
+		}
+		if w.from >= 0 && t.isOf("send", w.to) {
+			all = append(all, w)
 		}
 	}
 	return all
+}
+
+// miscounted finds a shared copy that one of the operations has counted, although the copy took no part in
+// it. Only a run that stores copies can show that.
+func (t *tale) miscounted(a, b *operation) Reason {
+	for _, p := range shared(a, b) {
+		for _, o := range []*operation{a, b} {
+			if t.accepted(p, o) < 0 && t.storesCopies() {
+				return reason(o.end, "%v counted %v for the %s of round %v, but %[2]v had not stored it.",
+					o.process, p, strings.ToUpper(o.Name), o.Round)
+			}
+		}
+	}
+	return unknown()
 }
 
 // contradicts says whether a copy has acknowledged a lower round after a higher one, or has reported less
@@ -72,8 +94,12 @@ func (t *tale) forgot(w witness) Reason {
 	if w.early.Name == "write" {
 		what = w.early.Value
 	}
-	acknowledged := fmt.Sprintf("%v had acknowledged the %s of round %v",
-		p, strings.ToUpper(w.early.Name), w.early.Round)
+	answered, did := t.isOf("send", w.from), "accepted"
+	if answered {
+		did = "acknowledged"
+	}
+	acknowledged := fmt.Sprintf("%v had %s the %s of round %v",
+		p, did, strings.ToUpper(w.early.Name), w.early.Round)
 	sent := Label(t.events[w.to].Text)
 	switch crash := t.crash(p, w.from, w.to); {
 	case crash < 0:
@@ -81,6 +107,9 @@ func (t *tale) forgot(w witness) Reason {
 	case t.volatile():
 		return reason(w.to, "%v kept %s only in memory, and lost it in a crash. "+
 			"It still answered round %v after its restart.", p, what, w.late.Round)
+	case t.unsaved(p, w.early, crash) && p == w.early.process && !answered:
+		return reason(crash, "%v did not wait for its own copy, crashed before that was on disk, "+
+			"and restarted without it.", p)
 	case t.unsaved(p, w.early, crash):
 		return reason(crash, "%v crashed before %s was on disk, and restarted without it.", p, what)
 	case t.lacked(w, crash):
@@ -99,8 +128,7 @@ func (t *tale) lacked(w witness, crash int) bool {
 		})
 		return written.Less(w.early.Round) && overwritten < 0
 	}
-	copies := slices.ContainsFunc(t.events, func(e sim.TraceEvent) bool { return Name(e.Text) == "copy" })
-	return copies && t.recorded("put", w.process, w.early, crash) < 0
+	return t.storesCopies() && t.recorded("put", w.process, w.early, crash) < 0
 }
 
 // unheeded tells what the copies have reported to a read that has missed a write. A copy may hold a value
@@ -130,34 +158,28 @@ func (t *tale) unheeded(common []witness) Reason {
 	return reason(read.end, "%s, but the read did not return %s.", list(told), write.Value)
 }
 
-// apart explains two operations that no copy has acknowledged both of.
+// apart explains two operations that have counted no copy in common.
 func (t *tale) apart(a, b *operation) Reason {
 	one, other := t.quorum(a), t.quorum(b)
 	inBoth := func(name string) bool { return slices.Contains(other, name) }
 	if len(one) == 0 || len(other) == 0 || slices.ContainsFunc(one, inBoth) {
 		return unknown()
 	}
-	for _, late := range slices.Concat(t.answers(b), t.answers(a)) {
-		if t.volatile() && t.crash(late.from, 0, late.at) >= 0 {
-			return reason(late.at, "%v kept its state only in memory, and lost it in a crash. "+
-				"Its answer to round %v still counted, and the two quorums do not intersect.",
-				late.from, traced.RoundIn(t.events[late.at].Text))
+	for _, o := range []*operation{b, a} {
+		for _, p := range o.counted {
+			if at := t.answered(p, o); t.volatile() && t.crash(p, 0, at) >= 0 {
+				return reason(at, "%v kept its state only in memory, and lost it in a crash. "+
+					"Its answer to round %v still counted, and the two quorums do not intersect.", p, o.Round)
+			}
 		}
 	}
-	r := reason(max(a.end, b.end), "The quorums of round %v (%s) and round %v (%s) do not intersect.",
+	return reason(max(a.end, b.end), "The quorums of round %v (%s) and round %v (%s) do not intersect.",
 		a.Round, list(one), b.Round, list(other))
-	// A process may count its own copy without a message. The trace then shows only a part of its quorum.
-	own := witness{a.process, a, b, a.end, answerOf(t.answers(b), a.process)}
-	if crash := t.crash(a.process, own.from, own.to); crash >= 0 && t.unsaved(a.process, a, crash) &&
-		t.contradicts(own) {
-		return reason(crash, "%v did not wait for its own copy, crashed before that was on disk, "+
-			"and restarted without it.", a.process).between("", r.Text)
-	}
-	if own.to >= 0 && t.recorded("durable", a.process, a, a.end) >= 0 ||
-		slices.Contains(one, b.process.String()) && t.recorded("durable", b.process, b, b.end) >= 0 {
-		return unknown()
-	}
-	return r
+}
+
+// storesCopies says whether the run has records of the type register.Copy.
+func (t *tale) storesCopies() bool {
+	return slices.ContainsFunc(t.events, func(e sim.TraceEvent) bool { return Name(e.Text) == "copy" })
 }
 
 // volatile says whether no process of the run stores anything.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strconv"
 	"strings"
 
 	"paxon/internal/traced"
@@ -25,6 +24,7 @@ type operation struct {
 	traced.Text
 	begin, end int // Indices of events. They are equal unless the operation has returned.
 	process    process.ID
+	counted    []process.ID // The copies that it has counted. It is empty if the trace has no record of them.
 }
 
 // use is a round that a process uses in an instance.
@@ -42,12 +42,6 @@ type call struct {
 	use
 }
 
-// answer is an acknowledgement that an operation got from a copy.
-type answer struct {
-	at   int // The index of its first send. A retransmission says nothing new of the copy.
-	from process.ID
-}
-
 func newTale(events []sim.TraceEvent) *tale {
 	t := &tale{events: events}
 	invoked := map[call]*operation{} // The last operation of each.
@@ -59,14 +53,14 @@ func newTale(events []sim.TraceEvent) *tale {
 			c = traced.Text{Name: "deliver", Instance: e.Instance, Value: e.Text, Committed: true}
 			fallthrough
 		case e.Event == "invoke" && c.IsCall():
-			o := &operation{c, at, at, e.Process}
+			o := &operation{Text: c, begin: at, end: at, process: e.Process}
 			t.operations = append(t.operations, o)
 			invoked[call{c.Name, o.use()}] = o
 		case e.Event == "return" && c.IsCall():
 			o := invoked[call{c.Name, use{e.Process, e.Instance, c.Round}}]
 			if o != nil {
 				c.Value = cmp.Or(c.Value, o.Value)
-				o.Text, o.end = c, at
+				o.Text, o.end, o.counted = c, at, countedIn(e)
 			}
 		}
 	}
@@ -162,80 +156,6 @@ func (t *tale) phase(of *operation, name string) *operation {
 // is says whether an operation has a name and an instance, and has committed.
 func (o *operation) is(name string, l register.Instance) bool {
 	return o.Committed && o.Name == name && o.Instance == l
-}
-
-// answers lists the last acknowledgement of each copy to a read or a write, by process.
-// Ignored messages and earlier attempts do not count.
-func (t *tale) answers(o *operation) (all []answer) {
-	name, last := "ack"+strings.ToUpper(o.Name), uint64(0)
-	for at := o.end; at > o.begin; at-- {
-		e := t.events[at]
-		if e.Event != "receive" || e.Reason != "" || e.To != o.process || answerOf(all, e.From) >= 0 {
-			continue
-		}
-		ack := traced.Parse(e.Text)
-		if ack.Name != name || ack.Instance != o.Instance || ack.Round != o.Round {
-			continue
-		}
-		if last = max(last, ack.Attempt); ack.Attempt < last {
-			continue
-		}
-		sent := slices.IndexFunc(t.events[o.begin:at], func(s sim.TraceEvent) bool {
-			return s.Event == "send" && s.From == e.From && s.To == e.To && s.Text == e.Text
-		})
-		if sent >= 0 {
-			all = append(all, answer{o.begin + sent, e.From})
-		}
-	}
-	slices.SortFunc(all, func(a, b answer) int { return cmp.Compare(a.from, b.from) })
-	return all
-}
-
-// answerOf is the index of the event in which a process sent its answer, and −1 if it sent none.
-func answerOf(all []answer, p process.ID) int {
-	for _, a := range all {
-		if a.from == p {
-			return a.at
-		}
-	}
-	return -1
-}
-
-// quorum names the copies or the shared disks that have answered a read or a write. It names no copy if
-// the trace may show only some of them.
-func (t *tale) quorum(o *operation) (names []string) {
-	for _, e := range t.events[o.begin:o.end] {
-		if e.Event == "written" && e.Process == o.process && instanceOf(e) == o.Instance {
-			names = append(names, "disk "+strconv.Itoa(e.Disk))
-		}
-	}
-	slices.Sort(names)
-	if t.showsAllAnswers(o) {
-		for _, a := range t.answers(o) {
-			names = append(names, a.from.String())
-		}
-	}
-	return slices.Compact(names)
-}
-
-// showsAllAnswers says whether the process of an operation received only messages of Paxos itself meanwhile.
-// A message of a season may carry acknowledgements, and its text need not show them.
-func (t *tale) showsAllAnswers(o *operation) bool {
-	return t.find("receive", o.begin, o.end, func(e sim.TraceEvent) bool {
-		return e.To == o.process && e.Reason == "" && !ofPaxos(Name(e.Text))
-	}) < 0
-}
-
-// ofPaxos says whether a message belongs to the links, Ω, the registers or the broadcast.
-func ofPaxos(name string) bool {
-	switch name {
-	case "ACK", "RESTARTED", "HEARTBEAT", "FAREWELL", "ASK", "RESPONSE",
-		"READ", "ackREAD", "nackREAD", "WRITE", "ackWRITE", "nackWRITE",
-		"READALL", "ackREADALL", "nackREADALL",
-		"FORWARD", "DECISION", "PULL", "UPDATE", "PULLBASE", "BASE", "AMEND":
-		return true
-	}
-	return false
 }
 
 // recorded finds the "put" or "durable" of a record of p that holds a read or a write, before an event.

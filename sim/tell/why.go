@@ -150,10 +150,14 @@ func (t *tale) did(o *operation, first bool) string {
 	return "decided " + what + t.with(", which %s had acknowledged", t.phase(o, "write"))
 }
 
-// with puts the quorum of an operation into a phrase. The result is empty if the trace shows no quorum.
+// with puts the quorum of an operation into a phrase. The result is empty if the trace has recorded none. If
+// the trace lacks an acknowledgement, the result says only that the process has counted that quorum.
 func (t *tale) with(phrase string, o *operation) string {
-	if o == nil || len(t.quorum(o)) == 0 {
+	switch {
+	case o == nil || len(t.quorum(o)) == 0:
 		return ""
+	case !t.allAnswered(o):
+		return ", having counted " + list(t.quorum(o))
 	}
 	return fmt.Sprintf(phrase, list(t.quorum(o)))
 }

@@ -101,8 +101,16 @@ func (r runs) trace(t *testing.T, to io.Writer, name string) (ran bool) {
 			c.Liars = int(seed % 2)
 		}
 		trace := sim.NewTrace(to)
-		require.Nil(t, sim.Run(c, seed, trace).Violation, "%s, seed %d", name, seed)
+		require.Nil(t, sim.Run(c, seed, course(trace)).Violation, "%s, seed %d", name, seed)
 		require.NoError(t, trace.Err())
 	}
 	return true
+}
+
+// course passes on the events of a run without their quorums, which only the explanation of a violation uses.
+func course(to *sim.Trace) *sim.Trace {
+	return sim.TraceTo(func(e sim.TraceEvent) {
+		e.Counted = ""
+		to.Event(time.Duration(e.Nanoseconds), e)
+	})
 }

@@ -47,7 +47,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		reflect.TypeFor[tob.Parts]():       31,
 		reflect.TypeFor[tob.Editing]():     12,
 		reflect.TypeFor[omega.Hooks]():     21,
-		reflect.TypeFor[register.Config](): 12,
+		reflect.TypeFor[register.Config](): 13,
 	} {
 		assert.Equal(t, fields, exported(of), "fields of %v", of)
 	}
