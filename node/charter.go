@@ -59,6 +59,8 @@ type founding struct {
 	waits   atomic.Bool
 	founded chan struct{} // Closed when waits has ended.
 	joins   bool
+	// restored says that the founder begins on a backup. It is set at a first start, and while waiting.
+	restored bool
 	// needsInit says that this founder makes no charter without a permission.
 	needsInit bool
 
@@ -105,13 +107,12 @@ func (r *running) openFounding(h foundingHost, c Config) error {
 	}
 	at, tcp := r.port.listener.Addr().(*net.TCPAddr)
 	f.listens = stored.Blank() && tcp && !at.IP.IsLoopback()
-	if f.listens && !c.AutoInit {
-		continues, err := restored(c, r.home.Storage.FS)
-		if err != nil {
+	if stored.Waits || r.storage.Incarnation() == 1 {
+		if f.restored, err = restored(c, r.home.Storage.FS); err != nil {
 			return err
 		}
-		f.needsInit = !continues
 	}
+	f.needsInit = f.listens && !c.AutoInit && !f.restored
 	if len(stored.Directories) > 0 {
 		f.founders = slices.Sorted(maps.Keys(stored.Directories))
 		for _, p := range f.founders {

@@ -120,7 +120,11 @@ func TestARestoredClusterNeedsNoInit(t *testing.T) {
 			_, err := node.Restore(t.Context(), *c, bytes.NewReader(file.Bytes()))
 			require.NoError(t, err)
 		})
-		c.Start()
+		c.Start(1, 2)
+		<-time.After(longWait)
+		require.ErrorContains(t, c.Node(1).Founding(), "p1 is on a restored directory")
+		require.ErrorContains(t, c.Node(1).Founding(), "not connected to p3: if p1 has run in the restored")
+		c.Start(3)
 		c.Broadcast(1, []byte("new"))
 	})
 }

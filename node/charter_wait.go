@@ -77,7 +77,7 @@ func (f *founding) reason() string {
 	absent := f.absent()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	waits := fmt.Sprintf("%v is on a new directory, and %s", f.host.id, report.Founding)
+	waits := fmt.Sprintf("%v is on %s, and %s", f.host.id, f.origin(), report.Founding)
 	if why := f.calledBy(); why != "" {
 		return waits + ": " + why
 	}
@@ -93,10 +93,27 @@ func (f *founding) reason() string {
 		waits, f.host.id, fact, foundersManual)
 }
 
+// origin describes the directory of this founder.
+func (f *founding) origin() string {
+	if f.restored {
+		return "a restored directory"
+	}
+	return "a new directory"
+}
+
+// hasRun describes the case in which this founder is on the wrong directory. A restored one has usually run
+// in the old cluster, which does no harm.
+func (f *founding) hasRun() string {
+	if f.restored {
+		return "has run in the restored cluster before"
+	}
+	return "has run before"
+}
+
 // obstacle returns what keeps the founders from agreeing, apart from a missing permission, and what to do.
 // The fact is empty if none is known. The caller has locked mu.
 func (f *founding) obstacle(absent []process.ID) (fact, advice string) {
-	ranBefore := fmt.Sprintf("if %v has run before, stop it, and correct dir or the mount", f.host.id)
+	ranBefore := fmt.Sprintf("if %v %s, stop it, and correct dir or the mount", f.host.id, f.hasRun())
 	missing := "it is not connected to " + names(absent)
 	switch {
 	case len(absent) > 0 && f.clusterExists():
