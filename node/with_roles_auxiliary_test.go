@@ -32,6 +32,28 @@ func TestANewAuxiliaryIsAddedOnceItRuns(t *testing.T) {
 	})
 }
 
+// A newcomer accepts a process that its peers lack only if that one knows a later configuration.
+func TestANewAuxiliaryMustListTheEditorOnlyForTheFirstEdit(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		listOnlyP1 := func(id process.ID, c *node.Config) {
+			if id == 4 {
+				c.Peers = map[process.ID]string{1: nodetest.Address(1), 4: nodetest.Address(4)}
+			}
+		}
+		c := nodetest.New(t, nodetest.Config{Variant: "cheap+fall+spring", Spares: 2, Configure: listOnlyP1})
+		c.Start(4, 5)
+		replaceAtP3 := func() error {
+			ctx, cancel := context.WithTimeout(t.Context(), longWait)
+			defer cancel()
+			_, err := c.Node(3).Edit(ctx, adding([]process.ID{4}, 2))
+			return err
+		}
+		require.ErrorContains(t, replaceAtP3(), "with p3 among its peers")
+		mustEdit(t, c.Node(1), adding([]process.ID{5}))
+		require.NoError(t, replaceAtP3())
+	})
+}
+
 // p1, p2 and p4 decide a message, and p4 forgets it. p3 and p5 have never met p4, and look like a quorum with
 // it. They know only the configuration that has added p4.
 func TestAnEmptiedAuxiliaryCountsForNoQuorum(t *testing.T) {
