@@ -1,4 +1,4 @@
-# The process that paxon-kv.service runs. All keys are in /usr/share/doc/paxon/configuration.md.
+# The process that paxon-kv.service runs. All keys are in /usr/share/doc/paxon/docs/configuration.md.
 #
 #   paxon check --config /etc/paxon/kv.yaml             # whether a process can start on this file
 #   systemctl enable --now paxon-kv                     # start it, now and with the machine

@@ -26,19 +26,26 @@ func packaged(release tree) map[string]string {
 		"usr/lib/systemd/system/paxon-kv.service": "deploy/systemd/paxon-kv.service",
 		"usr/share/lintian/overrides/paxon":       "deploy/debian/lintian-overrides",
 	}
-	// The units cite two pages, which must exist. All other pages come too, because they link to each other.
-	for _, page := range []string{"configuration.md", "operations.md"} {
-		files["usr/share/doc/paxon/"+page] = "docs/" + page
+	// The units cite two pages, which must exist.
+	for _, page := range []string{"docs/configuration.md", "docs/operations.md"} {
+		files["usr/share/doc/paxon/"+page] = page
 	}
+	// Each file keeps its path in the release, so that the links between them work.
 	for name := range release {
-		if dir, page := path.Split(name); dir == "docs/" && path.Ext(page) == ".md" {
-			files["usr/share/doc/paxon/"+page] = name
+		if isForReaders(name) {
+			files["usr/share/doc/paxon/"+name] = name
 		}
 	}
 	for _, name := range []string{"alerts.yaml", "dashboard.json", "prometheus.yaml"} {
 		files["usr/share/paxon/monitoring/"+name] = "deploy/monitoring/" + name
 	}
 	return files
+}
+
+// isForReaders reports whether a file is a page in any folder, or a picture of the manual.
+func isForReaders(name string) bool {
+	isPicture := slices.Contains([]string{".svg", ".png", ".gif"}, path.Ext(name))
+	return path.Ext(name) == ".md" || isPicture && strings.HasPrefix(name, "docs/")
 }
 
 // makePackages makes a Debian package for each platform that Debian and Go give the same name.

@@ -6,8 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestThePackageHasEveryPageOfTheManual(t *testing.T) {
-	files := packaged(tree{"docs/failover.md": {}, "docs/links_test.go": {}, "README.md": {}})
-	require.Equal(t, "docs/failover.md", files["usr/share/doc/paxon/failover.md"])
-	require.Len(t, files, len(packaged(tree{}))+1)
+func TestThePackageHasEachPageAndPictureAtItsPath(t *testing.T) {
+	forReaders := []string{"CHANGELOG.md", "docs/failover.md", "docs/flows/cheap.svg", "deploy/practice.md"}
+	release := tree{"docs/links_test.go": {}, "draw/testdata/run.svg": {}}
+	for _, name := range forReaders {
+		release[name] = file{}
+	}
+	files := packaged(release)
+	for _, name := range forReaders {
+		require.Equal(t, name, files["usr/share/doc/paxon/"+name])
+	}
+	require.Len(t, files, len(packaged(tree{}))+len(forReaders))
 }
