@@ -115,7 +115,7 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.BoolVar(&o.Twins, "twins", false,
 		"check that states which count as equal behave equally; takes longer")
 	f.BoolVar(&o.Table, "table", false,
-		"repeat the searches of docs/explore.md and compare the numbers; with --part, those of one part")
+		"repeat the searches of explore/setting/README.md and compare the numbers; --part picks some")
 	f.StringVar(&o.Schedule, "schedule", "", "repeat the steps in `FILE`, from the folder of a violation")
 	f.StringVar(&o.Trace, "trace", "",
 		"write the events of --schedule to `FILE`, as NDJSON (go doc paxon/sim.TraceEvent)")

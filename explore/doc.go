@@ -42,6 +42,6 @@
 // The file plan.go turns a variant into the faults and properties of its models. No other shared file knows a
 // season. The files named with_*.go each belong to one season or capability.
 //
-// Package explore/setting describes searches in words, for commands and files. docs/explore.md lists the
+// Package explore/setting describes searches in words, for commands and files. Its README.md lists the
 // searches that are complete, and docs/verification.md says what they assume.
 package explore

@@ -80,7 +80,7 @@ func pinnedConsensus(t *testing.T, least, most uint64) {
 }
 
 // Rounds that restart after a recovery, as in Fig. 13 of the paper, break agreement: trap 1
-// (docs/traps.md). The choices are those of the figure in docs; docs/explore.md has the command that finds
+// (docs/traps.md). The choices are those of the figure in docs; that page has the command that finds
 // them.
 func TestRoundsThatRestart(t *testing.T) {
 	s, err := setting.ReadFile("../docs/trap1.txt")

@@ -11,7 +11,7 @@ import (
 )
 
 // Scene is a situation of a replicated machine, from which a search tries every schedule of a few calls.
-// docs/verification.md describes each one.
+// explore/setting/README.md describes each one.
 type Scene struct {
 	Name string
 

@@ -43,8 +43,8 @@ type liarModel struct {
 type liarMark func(o offer, f process.Fact) bool
 
 // Lying is the model of a Byzantine variant's consensus, with one liar and two values. The variant must have
-// the parts of package seasons/byzantine. A search checks BA, BV and BI. docs/verification.md says what it
-// leaves out.
+// the parts of package seasons/byzantine. A search checks BA, BV and BI. explore/setting/README.md says what
+// it leaves out.
 func Lying(v seasons.Variant, b LiarBounds) (Model, error) {
 	if err := b.check(v); err != nil {
 		return Model{}, err

@@ -37,7 +37,7 @@ type meeting struct {
 	serve, stop, barred      string // All other processes run, and acknowledge nothing.
 }
 
-// meetings is the table of "A refused process" in docs/design.md.
+// meetings is the table of "A refused process" in node/README.md.
 func meetings() []meeting {
 	return []meeting{
 		{"one, restarted", "1", "", "", "", false, "1", "1", "", ""},

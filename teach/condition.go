@@ -128,7 +128,8 @@ func namesWhole(pattern string, values []string) bool {
 	return true
 }
 
-// check returns an error unless a condition holds for the events after since. docs/stories.md lists them.
+// check returns an error unless a condition holds for the events after since. stories/README.md lists
+// them.
 func (r *Run) check(condition string, since int) error {
 	fallen := r.session.Fallen()
 	switch verb, rest, _ := strings.Cut(strings.TrimSpace(condition), " "); verb {

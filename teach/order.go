@@ -12,7 +12,7 @@ import (
 	"paxon/sim/tell"
 )
 
-// Order carries out one line of a story, or one click. docs/stories.md lists the orders.
+// Order carries out one line of a story, or one click. stories/README.md lists the orders.
 func (r *Run) Order(line string) error {
 	switch verb, rest, _ := strings.Cut(strings.TrimSpace(line), " "); verb {
 	case "until":

@@ -1,7 +1,7 @@
 //go:build hunt && linux
 
 // These tests run Paxon on real file systems under power cuts, on NFS, under a real systemd, and against a
-// real API server of Kubernetes. They need root. docs/testing.md lists their other needs.
+// real API server of Kubernetes. They need root. internal/harness/README.md lists their other needs.
 //
 // The tests run as PID 1 of namespaces of their own for processes, mounts and the network. So their programs,
 // mounts and loop devices end with them, and no port of the machine is used.

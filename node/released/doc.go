@@ -69,7 +69,7 @@
 //	registers3, ordered3   as registers2 and ordered2; p1 has saved its lifetimes
 //	pledged                p1 to p3 in format 4: the history needs the second rule for a full table
 //
-// Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
+// Most processes were killed. README.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
 // be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag

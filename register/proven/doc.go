@@ -1,5 +1,5 @@
 // Package proven is the round-based register among processes that lie. A read leaves a proof of its result,
-// and the copies accept only a write that the proof allows. docs/byzantine.md has the argument.
+// and the copies accept only a write that the proof allows. seasons/byzantine/README.md has the argument.
 //
 //	Implements   register.Array: Registers, by New
 //	Uses         process.Net, process.Signer, process.Disk; views from outside (omega/views)

@@ -20,7 +20,7 @@ import (
 	"paxon/sim"
 )
 
-// The tests of links print the figures of docs/family.md. Their times are virtual.
+// The tests of links print rates and waits, in virtual time.
 
 func TestSuites(t *testing.T) { seasontest.Conforms(t, "chain+fall", 3) }
 

@@ -44,7 +44,7 @@
 //
 // Each owner sends an nth of the messages to n − 1 others. That bounds the throughput at n / (n − 1) times
 // the bandwidth of a link. But an owner waits for answers that queue behind proposals, so its link idles
-// while another owner has more to send. Shorter queues make that worse. docs/benchmarks.md has the
+// while another owner has more to send. Shorter queues make that worse. bench/peers/full-links.md has the
 // measurements.
 //
 // # Departures from the paper

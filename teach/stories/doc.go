@@ -5,5 +5,5 @@
 //	             internal/yamltree and goccy/go-yaml for the syntax of a lecture
 //
 // The package is not part of the WebAssembly. Its results reach the browser as teach.Content.
-// docs/stories.md describes the files.
+// docs/stories.md introduces the files, and README.md has their language.
 package stories

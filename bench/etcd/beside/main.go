@@ -1,4 +1,4 @@
-// Command beside measures examples/etcd beside etcd's server, and prints the table of docs/etcd.md:
+// Command beside measures examples/etcd beside etcd's server, for the table in that example's README:
 //
 //	go run -C bench/etcd -buildvcs=true ./beside
 //

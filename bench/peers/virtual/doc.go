@@ -5,5 +5,5 @@
 //
 //	go test -C bench/peers ./virtual -v -tags hunt -timeout 30m
 //
-// TestSilentClients measures the cost of 65,000 idle clients: see docs/performance-notes.md.
+// TestSilentClients measures the cost of 65,000 idle clients: see bench/performance.md.
 package virtual

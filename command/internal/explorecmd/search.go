@@ -35,7 +35,7 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 		return err
 	}
 	if o.Table { // Standard output is Markdown.
-		verdict := cli.Verdict{Success: "each search has ended as docs/explore.md expects"}
+		verdict := cli.Verdict{Success: "each search has ended as the table expects"}
 		err := searches[0].run(ctx, out, notes)
 		return verdict.Print(ctx, notes, err)
 	}

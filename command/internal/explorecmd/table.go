@@ -24,7 +24,7 @@ func (o *Options) checkTable() error {
 	return nil
 }
 
-// searchTable repeats the searches of docs/explore.md, of one part if it is named, and prints them as
+// searchTable repeats the searches of package setting, of one part if it is named, and prints them as
 // Markdown. The error says which numbers differ. CI never compares those of a large row, so they get a note.
 func searchTable(ctx context.Context, bounds explore.Config, only setting.Part, out, notes io.Writer) error {
 	_, err := fmt.Fprintln(out, setting.Head)

@@ -173,7 +173,7 @@ func watchOf(r *pb.WatchCreateRequest) *pb.WatchRequest {
 	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: r}}
 }
 
-// The slow clients connect again and again. The test logs the figures of docs/etcd.md.
+// The slow clients connect again and again. The test logs the figures of examples/etcd/README.md.
 func TestMemoryWithSlowClients(t *testing.T) {
 	list := &pb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")}
 	put := &pb.PutRequest{Key: []byte("slow"), Value: make([]byte, 1<<20)}

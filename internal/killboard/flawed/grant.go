@@ -13,7 +13,7 @@ import (
 	"paxon/sim"
 )
 
-// ofGrant are flaws of one-sided memory: docs/traps.md has the traps.
+// ofGrant are flaws of one-sided memory: internal/killboard/traps.md has the traps.
 func ofGrant() []Composition {
 	sound := compose(grant.Season())
 	through := func(wrap func(grant.Regions) grant.Regions) seasons.Variant {

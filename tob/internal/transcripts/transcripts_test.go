@@ -1,6 +1,6 @@
 // Package transcripts_test shows each seam of the broadcast at work, and a feed, on simulated processes.
 //
-// A file in testdata is a script in the language of the stories (docs/stories.md). The indented lines below
+// A file in testdata is a script in the language of teach/stories/README.md. The indented lines below
 // an order are what has happened during it. The flag -rewrite records them, and a diff then shows what a
 // change does to the protocol.
 package transcripts_test
