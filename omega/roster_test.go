@@ -61,3 +61,21 @@ func TestAProcessOutsideOfTheRosterIsNotTrusted(t *testing.T) {
 	require.Zero(t, e.trusts())
 	require.Len(t, e.heard, 1, "its progress is passed on")
 }
+
+// Each peer sends heartbeats, so work for each peer in one heartbeat grows with the square of the cluster.
+func TestAHeartbeatReadsTheRosterNoMoreOftenInALargeCluster(t *testing.T) {
+	reads := func(processes int) (count int) {
+		net := fake.NewNet[omega.Heartbeat](1, processes)
+		d := omega.New(net, &fake.Clock{}, 1, config(), omega.Hooks{Roster: func() omega.Roster {
+			count++
+			return omega.Roster{Voters: net.All(), Leads: true}
+		}})
+		d.Start()
+		for _, p := range net.All()[1:] {
+			count = 0
+			d.Receive(p, beat())
+		}
+		return count
+	}
+	require.Equal(t, reads(3), reads(25))
+}

@@ -35,12 +35,13 @@ func (d *Detector) first(best process.ID) process.ID {
 		return best
 	}
 	trusted := slices.ContainsFunc(d.others, func(o *other) bool { return o != nil && o.trusts == best })
-	s.waits = best != 0 && !trusted && slices.ContainsFunc(d.roster().Voters, func(p process.ID) bool {
+	r := d.roster()
+	s.waits = best != 0 && !trusted && slices.ContainsFunc(r.Voters, func(p process.ID) bool {
 		most := d.config.Timeout
 		if o := d.other(p); o != nil && o.onList {
 			most = min(most+s.vacant, d.config.MaxTimeout)
 		}
-		better := p < best && !d.before(best, p) || p > best && d.Epoch(p) > 0 && d.before(p, best)
+		better := p < best && !d.before(best, p, r) || p > best && d.Epoch(p) > 0 && d.before(p, best, r)
 		return better && s.waited < most && (d.hooks.MayLead == nil || d.hooks.MayLead(p))
 	})
 	if s.waits {
