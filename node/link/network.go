@@ -70,7 +70,7 @@ func (p *outgoing) watch(tcp *net.TCPConn, gone <-chan struct{}) {
 	limit := p.links.config.WriteTimeout / 4
 	for unanswered(tcp) <= limit {
 		select {
-		case <-time.After(limit / 10):
+		case <-time.After(untilMultiple(time.Now(), limit/10)):
 		case <-gone:
 			return
 		}
@@ -78,4 +78,10 @@ func (p *outgoing) watch(tcp *net.TCPConn, gone <-chan struct{}) {
 	p.links.config.Log.WithField("peer", p.id.String()).Warn("closed a silent connection")
 	_ = tcp.SetLinger(0) // A reset tells the peer at once, if that direction still works.
 	closeConn(tcp)
+}
+
+// untilMultiple is the time from now to the next multiple of a period. The watchers of all connections then
+// look at the same moment, which wakes an idle process once, and not once for each peer.
+func untilMultiple(now time.Time, period time.Duration) time.Duration {
+	return now.Truncate(period).Add(period).Sub(now)
 }

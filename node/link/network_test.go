@@ -91,3 +91,11 @@ func TestListenErrorOfAnotherNetwork(t *testing.T) {
 	_, err := Listen(config)
 	require.ErrorIs(t, err, errNoNetwork)
 }
+
+func TestWatchersThatBeginApartLookTogether(t *testing.T) {
+	const period = 250 * time.Millisecond
+	second := time.Unix(1e9, 0)
+	for _, begun := range []time.Duration{0, time.Millisecond, period - 1} {
+		require.Equal(t, period, begun+untilMultiple(second.Add(begun), period))
+	}
+}
