@@ -21,6 +21,8 @@ const (
 	warmUpTurns, measuredTurns = 2, 4
 	// An open loop has at least so many answers, and so many before its time ends early.
 	leastAnswers, manyAnswers = 20, 2000
+	// Up to so many processes have the failure detector of a real run.
+	smallCluster = 25
 )
 
 // trial is one simulated run of a point.
@@ -52,15 +54,17 @@ func (p *predictor) simulate(ctx context.Context, s Setting, costs model.Costs) 
 	if err != nil {
 		return predicted{}, err
 	}
+	changes := t.cluster.LeaderChanges() // The load stays where it begins, so those of the warm-up count too.
 	t.offer()
 	if err := t.pass(ctx, t.ends(p.run.WarmUp, p.FixedWarmUp, warmUpEffort, warmUpTurns)); err != nil {
 		return predicted{}, err
 	}
 	point := predicted{
 		Setting: s, Suspicion: options.Omega.Timeout.Seconds(),
-		InFirstWindow: variant.Permission && t.cluster.Instances() <= s.Window,
+		NoFastFailover: options.Omega.Failover == omega.ByTimeout,
+		InFirstWindow:  variant.Permission && t.cluster.Instances() <= s.Window,
 	}
-	begun, before, changes := t.cluster.Now(), t.cluster.Used(), t.cluster.LeaderChanges()
+	begun, before := t.cluster.Now(), t.cluster.Used()
 	over := t.ends(p.run.Duration, p.FixedDuration, measuredEffort, measuredTurns)
 	if err := t.pass(ctx, func() bool { return over() && t.answers > 0 }); err != nil {
 		return predicted{}, err
@@ -77,10 +81,9 @@ func (p *predictor) options(s Setting, longest time.Duration) seasons.Options {
 	if p.run.Suspicion > 0 {
 		return s.options(longest, p.run.Suspicion)
 	}
-	const small = 25
-	slower := (s.Processes*s.Processes-1)/(small*small) + 1
+	slower := (s.Processes*s.Processes-1)/(smallCluster*smallCluster) + 1
 	o := s.options(longest, max(time.Duration(slower)*suspicion, suspectedAfter*longest))
-	if s.Processes > small {
+	if s.Processes > smallCluster {
 		o.Omega.Failover = omega.ByTimeout
 	}
 	return o
@@ -186,9 +189,11 @@ type predicted struct {
 	WireBytes   float64    `json:"wireBytesPerMessage"`
 	Bottleneck  bottleneck `json:"bottleneck"`
 	// Assumed says that the figures follow from the costs of the machines, and not from links and distances.
-	Assumed       bool `json:"followsFromAssumedCosts"`
-	LeaderChanged bool `json:"leaderChanged"`
-	InFirstWindow bool `json:"inFirstWindow,omitempty"`
+	Assumed bool `json:"followsFromAssumedCosts"`
+	// LeaderChanged says that a process has changed its leader since the load began.
+	LeaderChanged  bool `json:"leaderChanged"`
+	InFirstWindow  bool `json:"inFirstWindow,omitempty"`
+	NoFastFailover bool `json:"noFastFailover,omitempty"`
 
 	Each []predictedProcess `json:"eachProcess"`
 }

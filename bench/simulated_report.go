@@ -7,6 +7,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -85,9 +86,6 @@ func (p Prediction) Text(w io.Writer) error {
 		if point.fallsBehind() {
 			notes = append(notes, name+": the cluster falls behind, so the latencies grow with the time.")
 		}
-		if point.LeaderChanged {
-			notes = append(notes, name+": a process changed its leader during the measured time.")
-		}
 	}
 	var costs []string
 	p.costs.Each(func(key string, cost *time.Duration) { costs = append(costs, fmt.Sprint(key, " ", *cost)) })
@@ -95,7 +93,7 @@ func (p Prediction) Text(w io.Writer) error {
 		"simulated, not measured: the real parts ran in virtual time, on a machine for each process",
 		"all points: " + r.shared(), "assumed costs: " + strings.Join(costs, ", "),
 		"suspicion: " + strings.Join(suspicions, ", "),
-	}, notes, r.earlyWarmUps(), []string{
+	}, notes, p.warnings(), []string{
 		"No rate is promised for a row that " + assumed + ". " +
 			"docs/simulated-benchmarks.md has the error of the others.",
 	})
@@ -103,6 +101,27 @@ func (p Prediction) Text(w io.Writer) error {
 	_, err := fmt.Fprint(w, speed.Fit(width), "\n", loads.Fit(width), "\n", r.terms(),
 		strings.Join(notes, "\n"), "\n")
 	return err
+}
+
+// warnings say where the points are not what their settings tell. Tables and captions both have them.
+func (p Prediction) warnings() (all []string) {
+	if slices.ContainsFunc(p.points, func(point predicted) bool { return point.NoFastFailover }) {
+		all = append(all, fmt.Sprintf(
+			"above %d processes, heartbeats are slower and fast failover is off", smallCluster))
+	}
+	r := p.report()
+	varying, _ := r.dimensions()
+	var changed []string
+	for _, point := range p.points {
+		if point.LeaderChanged {
+			changed = append(changed, strconv.Quote(strings.Join(varying.values(point.Setting), " ")))
+		}
+	}
+	if len(changed) > 0 {
+		all = append(all, "warning: the leader changed under the load of "+strings.Join(changed, ", ")+
+			", which may since have run at a follower")
+	}
+	return append(all, r.earlyWarmUps()...)
 }
 
 // verdict names the bottleneck.
@@ -162,7 +181,7 @@ func (p Prediction) Draw(dir string, style plot.Style) error {
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		picture := all[name]
 		picture.Title, picture.Y.Label = picture.Title+", simulated", "simulated "+picture.Y.Label
-		picture.Conditions = strings.Join(append([]string{caption}, r.earlyWarmUps()...), "; ")
+		picture.Conditions = strings.Join(append([]string{caption}, p.warnings()...), "; ")
 		if err := style.Save(dir, name, picture); err != nil {
 			return err
 		}

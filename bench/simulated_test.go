@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/plot"
 )
 
 // simulatedConfig has the times of the command.
@@ -121,4 +123,45 @@ func TestASimulationRefusesWhatNeedsRealProcesses(t *testing.T) {
 	s := Setting{Processes: 3, Size: 128, Outstanding: 1, Callers: true}
 	_, err := Simulation{}.Run(t.Context(), brief(s))
 	require.EqualError(t, err, "callers in a simulation: expected none, because it needs real processes")
+}
+
+// said returns the tables of a prediction, and the caption of its picture of throughput.
+func said(t *testing.T, p Prediction) (tables, caption string) {
+	t.Helper()
+	var text strings.Builder
+	require.NoError(t, p.Text(&text))
+	dir := t.TempDir()
+	require.NoError(t, p.Draw(dir, plot.Style{}))
+	saved, err := os.ReadFile(filepath.Join(dir, "throughput.txt"))
+	require.NoError(t, err)
+	return text.String(), string(saved)
+}
+
+// The first batches keep the leader busy for so long that it is deposed. The load then stays at a follower.
+func TestAChangeOfLeaderInTheWarmUpIsTold(t *testing.T) {
+	p, err := Simulation{}.Run(t.Context(), brief(Setting{Processes: 3, Size: 2 << 20, Outstanding: 16}))
+	require.NoError(t, err)
+	each := p.points[0].Each
+	require.Greater(t, each[1].BytesSent+each[2].BytesSent, float64(2<<20), "another process sends the values")
+	assert.True(t, p.points[0].LeaderChanged)
+	tables, caption := said(t, p)
+	assert.Contains(t, tables, "the leader changed under the load")
+	assert.Contains(t, caption, "the leader changed under the load")
+}
+
+func TestALargeClusterSaysThatItLacksFastFailover(t *testing.T) {
+	for _, c := range []struct {
+		processes int
+		suspicion time.Duration
+		lacks     bool
+	}{{25, 0, false}, {26, 0, true}, {26, time.Second, false}} {
+		config := brief(Setting{Processes: c.processes, Size: 128, Outstanding: 1})
+		config.Suspicion = c.suspicion
+		p, err := Simulation{}.Run(t.Context(), config)
+		require.NoError(t, err)
+		tables, caption := said(t, p)
+		assert.Equal(t, c.lacks, strings.Contains(tables, "fast failover is off"), c)
+		assert.Equal(t, c.lacks, strings.Contains(caption, "fast failover is off"), c)
+		assert.NotContains(t, caption, "the leader changed", c)
+	}
 }
