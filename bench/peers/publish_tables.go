@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -42,6 +43,16 @@ func publishedPages(root, part string) (map[string]string, error) {
 type column struct {
 	title string
 	cell  func(systems map[string]bench.Point) string
+}
+
+// columnOf is the column of one system. It has a dash for each load that the system has not taken.
+func columnOf(system, title string, cell func(bench.Point) string) column {
+	return column{title, func(at map[string]bench.Point) string {
+		if p, measured := at[system]; measured {
+			return cell(p)
+		}
+		return "–"
+	}}
 }
 
 // loadsOf returns the names of the loads in their order, and for each load the points by system.
@@ -134,12 +145,17 @@ func over(at map[string]bench.Point, system string, rivals ...string) (bench.Int
 	return r.OverBest(at[system], rateOf, true)
 }
 
+// besideEtcd is the ratio of Paxon's defaults to the driver of etcd/raft that matches them.
+func besideEtcd(at map[string]bench.Point) bench.Interval {
+	ratio, _ := over(at, oursByDefault, "etcd-keeping")
+	return ratio
+}
+
 // ratios put like beside like, and the defaults beside the best rival.
 func ratios() []column {
 	return []column{
 		{"defaults / `etcd-keeping`", func(at map[string]bench.Point) string {
-			ratio, _ := over(at, oursByDefault, "etcd-keeping")
-			return verdict(ratio)
+			return verdict(besideEtcd(at))
 		}},
 		{"tuned / `etcd-packed`", func(at map[string]bench.Point) string {
 			rival := "etcd-packed"
@@ -159,33 +175,37 @@ func ratios() []column {
 	}
 }
 
-// headline is the table of README, with the loads that all its systems have taken.
+// headline is the table of README. It has the loads that all its systems have taken, and the load at which
+// Paxon does worst beside etcd/raft.
 func headline(r bench.Report) string {
-	const digits, rival = 3, "etcd-keeping"
-	names := []string{oursByDefault, rival, "hashicorp", "dragonboat"}
+	const digits = 3
+	names := []string{oursByDefault, "etcd-keeping", "hashicorp", "dragonboat"}
 	var columns []column
 	for _, name := range names {
 		title, _, _ := strings.Cut(titleOf(name), " (")
-		columns = append(columns, column{title, func(at map[string]bench.Point) string {
-			return rounded(median(at[name], rateOf), digits)
-		}})
+		columns = append(columns, columnOf(name, title, func(p bench.Point) string {
+			return rounded(median(p, rateOf), digits)
+		}))
 	}
 	columns = append(columns, column{"Paxon ÷ etcd/raft", func(at map[string]bench.Point) string {
-		ratio, _ := over(at, oursByDefault, rival)
-		return withInterval(ratio)
+		return withInterval(besideEtcd(at))
 	}})
-	var shown bench.Report
 	loads, systems := loadsOf(r)
+	worst := slices.MinFunc(loads, func(a, b string) int {
+		return cmp.Compare(besideEtcd(systems[a]).Estimate, besideEtcd(systems[b]).Estimate)
+	})
+	var shown bench.Report
 	for _, load := range loads {
 		at := systems[load]
 		unmeasured := func(name string) bool { return len(at[name].Repetitions) == 0 }
-		if slices.ContainsFunc(names, unmeasured) {
-			continue
+		if load == worst || !slices.ContainsFunc(names, unmeasured) {
+			shown.Points = slices.AppendSeq(shown.Points, maps.Values(at))
 		}
-		shown.Points = slices.AppendSeq(shown.Points, maps.Values(at))
 	}
 	return byLoad(shown, columns...) + fmt.Sprintf(
-		"\n[This run](docs/benchmarks.md#results) is of commit `%.12s`.\n", r.Conditions.Commit)
+		"\n[This run](docs/benchmarks.md#results) is of commit `%.12s`. "+
+			"Of its %d loads, the row \"%s\" is Paxon's worst beside etcd/raft.\n",
+		r.Conditions.Commit, len(loads), worst)
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.
@@ -208,12 +228,7 @@ func details(r bench.Report) string {
 		for _, p := range r.Points {
 			name := nameOf(p.Setting)
 			if !slices.ContainsFunc(columns, func(c column) bool { return c.title == titleOf(name) }) {
-				columns = append(columns, column{titleOf(name), func(at map[string]bench.Point) string {
-					if p, measured := at[name]; measured {
-						return cell(p)
-					}
-					return "–"
-				}})
+				columns = append(columns, columnOf(name, titleOf(name), cell))
 			}
 		}
 		out += "\n" + caption + "\n\n" + byLoad(r, columns...)

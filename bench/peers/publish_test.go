@@ -50,6 +50,11 @@ func TestHeadline(t *testing.T) {
 	add(callers, ours, 1200, 4800)
 	add(callers, "etcd", 2400)
 	add(callers, "etcd-keeping", 600)
+	worst := bench.Setting{Size: 128, Outstanding: 64}
+	add(worst, oursByDefault, 2400)
+	add(worst, ours, 2400)
+	add(worst, "etcd", 2400)
+	add(worst, "etcd-keeping", 4800)
 	path := filepath.Join(t.TempDir(), "results")
 	require.NoError(t, writePublished(path, r))
 	r, err := readPublished(path)
@@ -57,8 +62,10 @@ func TestHeadline(t *testing.T) {
 	assert.Equal(t, `| in flight | Paxon | etcd/raft | hashicorp/raft | dragonboat | Paxon ÷ etcd/raft |
 | --- | --: | --: | --: | --: | --: |
 | 8,192 | 1,220,000 | 612,000 | 7 | 14 | 2.00 (2.00–2.00) |
+| 64 | 700 | 1,400 | – | – | 0.50 (0.50–0.50) |
 
-[This run](docs/benchmarks.md#results) is of commit `+"`abc`.\n", headline(r))
+[This run](docs/benchmarks.md#results) is of commit `+"`abc`. "+
+		"Of its 3 loads, the row \"64\" is Paxon's worst beside etcd/raft.\n", headline(r))
 	assert.Contains(t, details(r), "other machines stole 4.2 % of the processor time")
 	for _, row := range []string{
 		"| 8,192 | 2.00 (2.00–2.00) ahead | 2.00 (2.00–2.00) ahead | 0.50 (0.50–0.50) behind, `etcd-packed`",
