@@ -134,7 +134,7 @@ func TestCheckDirectoryBesideARunningProcess(t *testing.T) {
 // valid, and says the same.
 func FuzzLoad(f *testing.F) {
 	f.Add("preset: wan\nlimits: {window: 4}\n", "PAXON_TIMEOUTS_SUSPECT=3s")
-	f.Add("tls: {cert: a, key: b, ca: c}\nonLeader: [a, '']\n", "PAXON_ON_LEADER=echo $A")
+	f.Add("tls: {cert: ./a, key: ./b, ca: ./c}\nonLeader: [a, '']\n", "PAXON_ON_LEADER=echo $A")
 	f.Add("joinAs: d:1\n", "PAXON_PROCESS=7")
 	f.Fuzz(func(t *testing.T, more, variable string) {
 		from := Source{File: writeConfig(t, goodConfig+more), Environment: []string{variable}}
@@ -143,7 +143,7 @@ func FuzzLoad(f *testing.F) {
 			require.ErrorAs(t, err, new(*ConfigError))
 			return
 		}
-		if len(l.Config.APITokens) > 0 || strings.ToValidUTF8(variable, "") != variable {
+		if strings.Contains(l.Explain(), "(hidden)") || strings.ToValidUTF8(variable, "") != variable {
 			return // Neither can be written as a file.
 		}
 		again, err := LoadConfigIn(nil, Source{File: writeConfig(t, l.Explain())})

@@ -33,17 +33,3 @@ func Address(address string) string {
 	}
 	return scheme + name + ":" + mask + address[end:]
 }
-
-// encoded matches at least 24 characters of hex or base64, which are no absolute path.
-var encoded = regexp.MustCompile(`^[A-Za-z0-9+][A-Za-z0-9+/=]{23,}$`)
-
-// IsCredential reports whether a text that should be the path of a credential is the credential itself. It
-// recognizes PEM, several lines, and hex or base64. It misses a password that looks like a file's name.
-func IsCredential(path string) bool {
-	path = strings.TrimSpace(path)
-	if strings.Contains(path, "-----BEGIN") || strings.Contains(path, "\n") {
-		return true
-	}
-	folders := strings.Contains(path, "/") && path == strings.ToLower(path)
-	return encoded.MatchString(path) && strings.ContainsAny(path, "0123456789") && !folders
-}

@@ -2,6 +2,7 @@ package redact_test
 
 import (
 	"net/url"
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -43,21 +44,14 @@ func FuzzNoPasswordShows(f *testing.F) {
 	})
 }
 
-func TestIsCredential(t *testing.T) {
-	for _, credential := range []string{
-		"-----BEGIN PRIVATE KEY----- MC4C -----END PRIVATE KEY-----",
-		"first\nsecond",
-		"LS0tLS1CRUdJTiBQUklWQVRFIEtFWS0tLS0tCg==",
-		"MC4CAQAwBQYDK2VwBCIEIJ/DYvh6SEqVTm50DFtMDoQikTmi",
-		"9f86d081884c7d659a2feaa0c55ad015\n",
-	} {
-		assert.True(t, redact.IsCredential(credential), credential)
+func TestIsPath(t *testing.T) {
+	dir := t.TempDir()
+	t.Chdir(dir)
+	assert.NoError(t, os.Mkdir("certs", 0o700))
+	for _, path := range []string{"certs", "certs/p1.key", "./token", "../token", dir + "/unmounted/token"} {
+		assert.True(t, redact.IsPath(path), path)
 	}
-	for _, path := range []string{
-		"", "token", "cluster.pem\n", "paxon-production-token-2024", "secrets/production/process1/token",
-		"/run/Secrets/9f86d081884c7d659a2feaa0c55ad015", "./9f86d081884c7d659a2feaa0c55ad015",
-		`C:\Paxon\Secrets\Process1\token`, "theTokenOfTheProductionCluster",
-	} {
-		assert.False(t, redact.IsCredential(path), path)
+	for _, credential := range []string{"hunter2", "/hunter2", "hun/ter2", "/9f86/d081", "certs2", "a\nb"} {
+		assert.False(t, redact.IsPath(credential), credential)
 	}
 }

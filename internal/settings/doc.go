@@ -16,7 +16,8 @@
 //
 // The tag is:"positive" refuses a number below 1. The tag is:"secret" is for a text or a list of texts at the
 // outermost level: it may not be empty, and neither Encode nor an error shows it. The tag
-// is:"credential-path" is for the path of a credential's file: it may be neither empty nor the credential.
+// is:"credential-path" is for the path of a credential's file: it may be neither empty nor PEM, and no
+// error shows it.
 //
 // Decode refuses text that deceives its reader, and names the reason. Such are a ~ or $NAME that only a shell
 // replaces, typographic quotes, and unusual or invisible spaces within a text. Single quotes around the text

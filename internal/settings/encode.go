@@ -18,8 +18,8 @@ type marshaler interface {
 }
 
 // Encode writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
-// text that Decode refuses, and the password of a URL is hidden. A comment marks a value as the default if
-// its key was not given.
+// text that Decode refuses, and the password of a URL is hidden. So is the path of a credential, unless
+// redact.IsPath holds. A comment marks a value as the default if its key was not given.
 func Encode(from any, given map[string]int) string {
 	return Annotate(from, func(key string) string {
 		if _, ok := given[key]; !ok {
@@ -52,7 +52,7 @@ func encodeStruct(of reflect.Value, outer string, comment func(key string) strin
 		switch {
 		case text == "", f.Tag.Get("is") == "positive" && v.IsZero():
 			continue
-		case secret(f):
+		case secret(f), credentialPath(f) && !redact.IsPath(v.String()):
 			text = hidden(v)
 		}
 		first, rest, several := strings.Cut(text, "\n")

@@ -163,6 +163,9 @@ func (l leaf) set(in reflect.Value, name, value string) error {
 		err = checkField(l.field, into, 0, l.key)
 	}
 	if wrong, ok := errors.AsType[*Error](err); ok {
+		if credentialPath(l.field) && wrong.Came != "empty" {
+			wrong.Came = notShown
+		}
 		return &Error{Key: name, Came: wrong.Came, Expected: wrong.Expected}
 	}
 	return err

@@ -32,13 +32,12 @@ func mustHaveValue(f reflect.StructField) bool { return secret(f) || credentialP
 // expectedPath is what an error expects in place of a credential.
 const expectedPath = "the path of a file, and not its content"
 
-// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is the credential
-// itself. It must come before each check that quotes the text.
+// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is a key itself.
 func checkPath(text string, line int, key string) error {
 	switch {
 	case strings.TrimSpace(text) == "":
 		return &Error{line, key, "empty", "the path of a file, or no such key"}
-	case redact.IsCredential(text):
+	case redact.IsPEM(text):
 		return &Error{line, key, notShown, expectedPath}
 	}
 	return nil
@@ -95,7 +94,23 @@ func conceal(err error, text string, of reflect.Type) error {
 			return &Error{e.Line, e.Key, notShown, e.Expected}
 		}
 	}
-	return err
+	return concealPath(e, text, of)
+}
+
+// concealPath removes from an error the value of a credential's path, which may be the credential itself.
+func concealPath(e *Error, text string, of reflect.Type) *Error {
+	entry := entryAt(text, e.Line)
+	for _, l := range leaves(of, "", nil) {
+		outermost, _, _ := strings.Cut(l.key, ":")
+		switch {
+		case !credentialPath(l.field):
+		case e.Key == l.key:
+			return &Error{e.Line, e.Key, notShown, e.Expected}
+		case e.Key == "" && strings.HasPrefix(entry, outermost) && strings.Contains(entry, keyOf(l.field)+":"):
+			return &Error{e.Line, outermost, notShown, "YAML, with each path in single quotes"}
+		}
+	}
+	return e
 }
 
 // nearCredential reports whether a key may be meant as one with a secret, or with the path of a credential.

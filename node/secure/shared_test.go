@@ -112,3 +112,15 @@ func TestAKeyInPlaceOfItsPathIsNotShown(t *testing.T) {
 		}
 	}
 }
+
+// A password cannot be told from the name of a file that is still missing.
+func TestAPasswordInPlaceOfItsPathIsNotShown(t *testing.T) {
+	_, err := secure.ReadSecret("hunter2")
+	require.ErrorIs(t, err, fs.ErrNotExist)
+	for ; err != nil; err = errors.Unwrap(err) {
+		require.NotContains(t, err.Error(), "hunter")
+	}
+	unmounted := filepath.Join(t.TempDir(), "volume", "token")
+	_, err = secure.ReadSecret(unmounted)
+	require.ErrorContains(t, err, unmounted)
+}

@@ -28,22 +28,18 @@ const (
 	trustFor = time.Second
 )
 
+// pathOnly is what an error expects if a credential may stand in place of its path.
+const pathOnly = "the path of a file, and not its content"
+
 // file is a path, and the key of Files that names it. An empty path stands for an empty file.
 type file struct{ key, path string }
 
-// wrong returns an error that begins with the path, unless that is the credential itself.
+// wrong returns an error that begins with the path, unless that may be the credential itself.
 func (f file) wrong(came, expected string) *FileError {
-	if redact.IsCredential(f.path) {
-		return f.misplaced()
+	if !redact.IsPath(f.path) {
+		return &FileError{Key: f.key, Came: "the file, whose name is not shown, " + came, Expected: expected}
 	}
 	return &FileError{Key: f.key, Came: fmt.Sprintf("%q %s", f.path, came), Expected: expected}
-}
-
-// misplaced is the error for a credential in place of its path.
-func (f file) misplaced() *FileError {
-	return &FileError{
-		Key: f.key, Came: "a value that is not shown", Expected: "the path of a file, and not its content",
-	}
 }
 
 // read returns the text of the file. The error is a *FileError.
@@ -51,8 +47,8 @@ func (f file) read() (string, error) {
 	if f.path == "" {
 		return "", nil
 	}
-	if redact.IsCredential(f.path) { // The error of Open would quote it.
-		return "", f.misplaced()
+	if redact.IsPEM(f.path) { // Unlike a missing file, no restart cures it.
+		return "", &FileError{Key: f.key, Came: "a value that is not shown", Expected: pathOnly}
 	}
 	opened, err := os.Open(f.path)
 	if err != nil {
@@ -80,6 +76,9 @@ func (f file) unreadable(err error) *FileError {
 	}
 	e := f.wrong(fmt.Sprintf("cannot be read (%v)", reason), "a text file that this user may read")
 	e.Err = err
+	if !redact.IsPath(f.path) {
+		e.Expected, e.Err = pathOnly, reason // The error of Open quotes the path.
+	}
 	return e
 }
 

@@ -79,9 +79,9 @@ func TestMistakesNameTheirFlagOrVariable(t *testing.T) {
 		`--to: address "": `:                       {"--to=", "PAXON_TO=http://127.0.0.1:1"},
 		`PAXON_TO: address "host:1"`:               {"PAXON_TO=host:1"},
 		`--token-file: a token is given too`:       {"--token=a", "--token-file=b"},
-		`PAXON_TOKEN_FILE: "missing" cannot be`:    {"PAXON_TOKEN_FILE=missing"},
+		`PAXON_TOKEN_FILE: "./missing" cannot be`:  {"PAXON_TOKEN_FILE=./missing"},
 		`--token: the token has a line break`:      {"--token=a\nb"},
-		`--ca: "missing" cannot be read`:           {"--ca=missing"},
+		`--ca: "./missing" cannot be read`:         {"--ca=./missing"},
 		`--key: no file, expected the path of`:     {"--cert=" + files.Cert},
 		`--to: address "http://127.0.0.1:1": a CA`: {"--to=http://127.0.0.1:1", "--ca=" + files.CA},
 	} {

@@ -2,6 +2,7 @@ package nodecmd
 
 import (
 	"encoding/base64"
+	"fmt"
 	"reflect"
 	"regexp"
 	"strconv"
@@ -64,9 +65,8 @@ func entry(key, value string) (lines string) {
 func TestACredentialInPlaceOfItsPathIsNotShown(t *testing.T) {
 	content, err := secure.NewSecret()
 	require.NoError(t, err)
-	pem, encoded := string(content), base64.StdEncoding.EncodeToString(content)
-	const token = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
-	hides := func(key string, k Check, file string) {
+	pem := string(content)
+	refuses := func(key string, k Check, file string) {
 		k.KeysOnly = true
 		out, err := check(t, k, file)
 		require.ErrorContains(t, err, "not shown: expected the path", key)
@@ -74,11 +74,31 @@ func TestACredentialInPlaceOfItsPathIsNotShown(t *testing.T) {
 		assert.NotRegexp(t, `BEGIN|[A-Za-z0-9+/]{20}`, out+err.Error(), key)
 	}
 	eachCredentialKey(t, func(key, file string) {
-		for _, value := range []string{pem, `"` + pem + `"`, strconv.Quote(pem), encoded, token} {
-			hides(key, Check{Environment: []string{variableOf(key) + "=" + value}}, file)
+		for _, value := range []string{pem, `"` + pem + `"`, strconv.Quote(pem)} {
+			refuses(key, Check{Environment: []string{variableOf(key) + "=" + value}}, file)
 		}
 		block := strings.ReplaceAll("|\n"+pem, "\n", "\n    ")
-		for _, value := range []string{pem, block, strconv.Quote(pem), encoded, token} {
+		for _, value := range []string{pem, block, strconv.Quote(pem)} {
+			refuses(key, Check{}, file+entry(key, value))
+		}
+	})
+}
+
+// A password looks like a file's name, or like wrong YAML.
+func TestAPasswordInPlaceOfItsPathIsNotShown(t *testing.T) {
+	encoded := base64.StdEncoding.EncodeToString([]byte("a token of some length"))
+	hides := func(key string, k Check, file string) {
+		for _, k.KeysOnly = range []bool{false, true} {
+			out, err := check(t, k, file)
+			assert.NotRegexp(t, "hunter|"+encoded[:8], fmt.Sprint(out, err), key)
+		}
+	}
+	eachCredentialKey(t, func(key, file string) {
+		for _, value := range []string{
+			"hunter2", "/hunter/2", "$hunter2", "*hunter2", "@hunter2", "!hunter2", "'hunter2",
+			`"hunter2"`, encoded,
+		} {
+			hides(key, Check{Environment: []string{variableOf(key) + "=" + value}}, file)
 			hides(key, Check{}, file+entry(key, value))
 		}
 	})
