@@ -12,7 +12,12 @@ import (
 
 func (c *call) appendTo() error {
 	return c.change(func(cur current) (edit, any) {
-		data := slices.Concat(cur.value.Data, c.args[1])
+		data := cur.value.Data
+		if c.steps == nil {
+			data = slices.Concat(data, c.args[1])
+		} else {
+			data = append(data, c.args[1]...) // The transaction has made room: see draft.
+		}
 		return c.keeping(cur, kv.Value{Data: data}), int64(len(data))
 	}, c.number)
 }

@@ -4,12 +4,13 @@ import "paxon/kv"
 
 // draft is a key while a transaction works on it. A hash or a sorted set stays open from one command to the
 // next, so each command costs only the fields that it names. It is encoded when a command needs all of it,
-// and at the end.
+// and at the end. A string grows in place.
 type draft struct {
 	current      // While the draft is stale, its value has no data.
 	last    edit // The effect of the steps so far. While the draft is stale, its value has no data either.
 	stale   bool // The open collection has changes that are not encoded.
 	counted int  // Bytes of the value that already count towards the limit of the transaction.
+	room    int  // So many bytes may be appended in place, because the draft has made the data.
 }
 
 // reach is how much of a value a command uses.
@@ -17,7 +18,9 @@ type reach int
 
 const (
 	wholeValue   reach = iota
-	noData             // It asks for or changes only the existence, the type and the lifetime.
+	noData             // It uses only the existence, the type, the lifetime, or a string's length.
+	readsCount         // It asks for the number of fields or members.
+	appends            // It adds to the end of a string.
 	readsNamed         // It reads the fields or members that its arguments name.
 	changesNamed       // It changes some fields or members, by current.opened and call.storing.
 )
@@ -25,8 +28,12 @@ const (
 func (c *call) reach() reach {
 	switch c.command.name {
 	case "expire", "pexpire", "expireat", "pexpireat", "persist", "ttl", "pttl", "expiretime", "pexpiretime",
-		"type", "exists", "touch", "del", "unlink":
+		"type", "exists", "touch", "del", "unlink", "strlen":
 		return noData
+	case "hlen", "zcard":
+		return readsCount
+	case "append":
+		return appends
 	case "hget", "hmget", "hexists", "hstrlen", "zscore", "zmscore":
 		return readsNamed
 	case "hset", "hmset", "hsetnx", "hdel", "hincrby", "hincrbyfloat", "zadd", "zincrby", "zrem":
@@ -41,10 +48,10 @@ func (c *call) growth() int { return c.size + 16*len(c.args) + 8<<10 }
 // opens reports whether a command can work on the open collection. A change that may make it too long cannot,
 // because it could not be undone.
 func (d *draft) opens(c *call, r reach) bool {
-	if r != readsNamed && r != changesNamed || c.command.refuses(d.current) || spreadOf(d.value) != 0 {
+	if r == wholeValue || c.command.refuses(d.current) || spreadOf(d.value) != 0 {
 		return false
 	}
-	if r == readsNamed {
+	if r != changesNamed {
 		return d.exists
 	}
 	size := len(d.value.Data)
@@ -56,7 +63,12 @@ func (d *draft) opens(c *call, r reach) bool {
 
 // show returns the value for a command. The work is the bytes that it has gone through or copied for that.
 // If whole is set, the command gets all data, and the caller counts what it does with them.
-func (d *draft) show(c *call, r reach) (cur current, work int, whole bool) {
+func (d *draft) show(s step) (cur current, work int, whole bool) {
+	c, r := s.of, s.reach
+	if r == appends && !c.command.refuses(d.current) {
+		work = d.makeRoom(s)
+		return d.current, work, false
+	}
 	if r != noData && !d.opens(c, r) {
 		work = d.close()
 		return d.current, work, true
@@ -65,7 +77,7 @@ func (d *draft) show(c *call, r reach) (cur current, work int, whole bool) {
 		d.open = d.opened(c.command.holds)
 	}
 	work = d.count(len(d.value.Data))
-	if cur = d.current; r == readsNamed {
+	if cur = d.current; r == readsNamed || r == readsCount {
 		named := &hash{stored: openFields(nil, nil)}
 		for _, name := range c.args[1:] {
 			if f := d.open.find(name); f.exists {
@@ -75,7 +87,22 @@ func (d *draft) show(c *call, r reach) (cur current, work int, whole bool) {
 		cur.value.Data = named.data(c.command.holds)
 		work += len(cur.value.Data)
 	}
+	if r == readsCount {
+		cur.index = &index{}
+		cur.index.count.Store(int64(d.open.len()))
+	}
 	return cur, work, false
+}
+
+// makeRoom lets the string grow in place for an APPEND, and returns the memory that it has allocated.
+func (d *draft) makeRoom(s step) (work int) {
+	bytes := s.appends()
+	if d.room < bytes {
+		work, d.room = len(d.value.Data)+s.ahead, s.ahead
+		d.value.Data = append(make([]byte, 0, work), d.value.Data...)
+	}
+	d.room -= bytes
+	return work
 }
 
 // count returns by how much a value of so many bytes exceeds what was counted for it.
@@ -94,6 +121,7 @@ func (d *draft) take(e edit, r reach, whole bool) {
 	next.current = current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
 	if !whole && e.kind == put {
 		next.open, next.stale, next.counted = d.open, d.stale || r == changesNamed, d.counted
+		next.room = d.room
 	}
 	*d = next
 }

@@ -41,6 +41,44 @@ func TestATransactionOpensEachCollectionOnce(t *testing.T) {
 	require.Positive(t, client.TTL(ctx, "board").Val())
 }
 
+// Each value grows to some 5 KB, and the transaction may go through 64 KB. So no length and no APPEND counts
+// as the whole value.
+func TestLengthsAndAppendsCostOnlyWhatTheyTouch(t *testing.T) {
+	const n = 400
+	ask := talk(t, start(t, func(c *redis.Config) {
+		c.Engine, c.Limits.Answer = kvtest.NewTransactional(), 64<<10
+	}))
+	for round := range 2 {
+		var want []string
+		ask("MULTI")
+		for i := round*n + 1; i <= (round+1)*n; i++ {
+			for _, command := range []string{
+				fmt.Sprint("HSET h v", i, " v"), "HLEN h", fmt.Sprint("ZADD z 1 m", i), "ZCARD z",
+				"APPEND s 0123456789", "EXPIRE s 1000", "STRLEN s",
+			} {
+				ask(command)
+			}
+			want = append(want, fmt.Sprintf(":1 :%[1]d :1 :%[1]d :%[1]d0 :1 :%[1]d0", i))
+		}
+		require.Equal(t, strings.Fields(fmt.Sprint("*", 7*n, " ", strings.Join(want, " "))),
+			strings.Fields(ask("EXEC")))
+	}
+	require.Contains(t, ask("GET s"), strings.Repeat("0123456789", 2*n))
+}
+
+// A transaction appends in place. That must change neither a copy of the string nor an earlier answer.
+func TestAnAppendSparesTheCopiesOfItsString(t *testing.T) {
+	ask := talk(t, start(t, func(c *redis.Config) { c.Engine = kvtest.NewTransactional() }))
+	for _, command := range []string{
+		"MULTI", "APPEND a 111", "APPEND a 2", "GET a", "COPY a b", "APPEND a 3", "APPEND b 4",
+		"GET a", "GET b",
+	} {
+		ask(command)
+	}
+	require.Equal(t, strings.Fields("*8 :3 :4 $4 1112 :1 :5 :5 $5 11123 $5 11124"),
+		strings.Fields(ask("EXEC")))
+}
+
 // randomCommand returns a command on one of some keys, mostly for a hash or a sorted set. No lifetime ends or
 // shows during a test.
 func randomCommand(r *rand.Rand, keys int) string {
@@ -50,7 +88,7 @@ func randomCommand(r *rand.Rand, keys int) string {
 		"HGETALL K", "HLEN K", "ZADD K V F", "ZADD K GT CH V F V F", "ZADD K XX V F", "ZADD K 1 LONG",
 		"ZINCRBY K inf F", "ZINCRBY K -inf F", "ZREM K F F F", "ZSCORE K F", "ZMSCORE K F F",
 		"ZRANGE K 0 -1 WITHSCORES", "EXPIRE K 1000", "EXPIRE K 1000 NX", "PERSIST K", "EXPIRE K 0", "TYPE K",
-		"EXISTS K K", "DEL K", "SET K V", "APPEND K V", "GET K",
+		"EXISTS K K", "DEL K", "SET K V", "APPEND K V", "GET K", "APPEND K LONG", "STRLEN K", "ZCARD K",
 	}
 	if keys > 1 {
 		templates = append(templates, "RENAME K K", "COPY K K REPLACE", "MGET K K")

@@ -15,6 +15,7 @@ type hash struct {
 	named  []*field
 	byName map[string]*field // The last one of named with each name.
 	grown  int               // By how many bytes the changes make the data longer.
+	added  int               // By how many fields.
 }
 
 // openHash shares the memory of data.
@@ -47,6 +48,9 @@ func (h *hash) set(name, value []byte) bool {
 	h.grown -= f.size()
 	f.value, f.exists = value, true
 	h.grown += f.size()
+	if isNew {
+		h.added++
+	}
 	return isNew
 }
 
@@ -56,8 +60,14 @@ func (h *hash) remove(name []byte) bool {
 	was := f.exists
 	h.grown -= f.size()
 	f.exists = false
+	if was {
+		h.added--
+	}
 	return was
 }
+
+// len returns the number of fields.
+func (h *hash) len() int { return h.stored.len() + h.added }
 
 // size returns the length of the data that encode returns after the head.
 func (h *hash) size() int { return len(h.stored.data) + h.grown }

@@ -7,6 +7,9 @@ const perField = 160
 func (c *call) readCollection(then func(data []byte, x *index) error) error {
 	return c.read(func(cur current) error {
 		data := cur.value.Data
+		if cur.index != nil {
+			return then(data, cur.index)
+		}
 		if err := c.needsBeside(data, 0); err != nil {
 			return err
 		}

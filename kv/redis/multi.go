@@ -170,6 +170,7 @@ func (c *call) exec() error {
 			one.err = one.command.run(one)
 		}
 	}
+	s.sumAppends()
 	apply := func(all []current) ([]edit, any) { return s.apply(all, c) }
 	answer := func(told any) error {
 		var is bool

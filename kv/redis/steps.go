@@ -1,5 +1,7 @@
 package redis
 
+import "slices"
+
 // steps are the changes and reads of a transaction, in their order. They run within one change of the
 // engine.
 type steps struct {
@@ -20,6 +22,15 @@ type step struct {
 	reach   reach
 	copying bool // It goes through its value, even if it fails or changes nothing.
 	f       func([]current) ([]edit, any)
+	ahead   int // The bytes that it and the rest of its run append to its key.
+}
+
+// appends returns the bytes that a step adds to the end of a string.
+func (s step) appends() int {
+	if s.reach != appends {
+		return 0
+	}
+	return len(s.of.args[1])
 }
 
 // result is the value that a step has found at its first key, and what it returned.
@@ -68,7 +79,7 @@ func (s *steps) add(keys []string, blind bool, f func([]current) ([]edit, any)) 
 	}
 	i := len(s.all)
 	copying, _ := s.adding.copying()
-	s.all = append(s.all, step{places, s.adding, s.adding.reach(), copying, f})
+	s.all = append(s.all, step{places, s.adding, s.adding.reach(), copying, f, 0})
 	s.reads, s.writes = s.reads || !blind, s.writes || f != nil
 	return func() result { return s.results[i] }
 }
@@ -82,6 +93,21 @@ func (s *steps) addOne(key string, blind bool, f func(current) (edit, any)) (end
 		e, told := f(all[0])
 		return []edit{e}, told
 	})
+}
+
+// sumAppends lets the first APPEND of a run make room for all, so that the run copies its string once. A step
+// that needs or replaces the whole value ends a run.
+func (s *steps) sumAppends() {
+	ahead := make([]int, len(s.keys))
+	for i, step := range slices.Backward(s.all) {
+		for _, at := range step.places {
+			ahead[at] += step.appends()
+			if step.reach == wholeValue || step.f != nil && !step.copying {
+				ahead[at] = 0
+			}
+			s.all[i].ahead = ahead[at]
+		}
+	}
 }
 
 // apply runs all steps, each on the values that those before it have left. Its result is a []result, or nil
@@ -133,7 +159,7 @@ func (s step) run(drafts []draft, r *result, limits *Limits) (bytes int) {
 	found, whole := make([]current, len(s.places)), false
 	for i, at := range s.places {
 		var work int
-		found[i], work, whole = drafts[at].show(s.of, s.reach) // A step on several keys needs them all whole.
+		found[i], work, whole = drafts[at].show(s) // A step on several keys needs them all whole.
 		bytes += work
 	}
 	var edits []edit

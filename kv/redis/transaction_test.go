@@ -68,15 +68,15 @@ func TestTransactionSize(t *testing.T) {
 	client := dial(t, start(t, func(c *redis.Config) {
 		c.Limits = redis.Limits{Key: 10, Value: 1000, Answer: 4000}
 	}))
-	for _, command := range []string{"APPEND", "GETSET"} {
+	for _, command := range [][]any{{"SETRANGE", "a", 0, "y"}, {"GETSET", "a", "y"}} {
 		require.NoError(t, client.Set(t.Context(), "a", strings.Repeat("x", 900), 0).Err())
 		_, err := client.TxPipelined(t.Context(), func(p goredis.Pipeliner) error {
 			for range 10 {
-				p.Do(t.Context(), command, "a", "y")
+				p.Do(t.Context(), command...)
 			}
 			return p.Append(t.Context(), "a", strings.Repeat("x", 900)).Err()
 		})
-		if command == "GETSET" { // It leaves little, and so may go on.
+		if command[0] == "GETSET" { // It leaves little, and so may go on.
 			require.NoError(t, err)
 			continue
 		}
