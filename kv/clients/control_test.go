@@ -145,6 +145,7 @@ func transactions(r *rand.Rand, count int) (commands []string) {
 	forms := []string{
 		"HSET @ # #", "HINCRBY @ # 1", "HDEL @ # #", "HGET @ #", "HLEN @", "ZADD @ # # # #", "ZINCRBY @ 1 #",
 		"ZREM @ # #", "ZSCORE @ #", "ZRANGE @ 0 -1", "EXPIRE @ 1000", "PERSIST @", "TYPE @", "DEL @ @",
+		"ZCARD @", "APPEND @ #", "STRLEN @",
 	}
 	for range count {
 		key := []string{"h", "z"}[r.IntN(2)]
