@@ -1,10 +1,8 @@
 package tob
 
 import (
-	"slices"
 	"time"
 
-	"paxon/process"
 	"paxon/register"
 )
 
@@ -12,10 +10,10 @@ import (
 // delivers old instances just as fast as the others decide new ones, and stays behind for ever. So the leader
 // throttles its proposals, by one rule:
 //
-//	The leader rests for two fifths of the time, while that lets a returning voter catch up.
+//	The leader rests for a part of the time, while that lets a returning voter catch up.
 //
 // During a rest, no instance is open, and the voter has the link to itself. The leader rests by the clock,
-// and never waits for the voter. So the clients keep three fifths of the time, whatever the voter does. The
+// and never waits for the voter. So the clients keep their part of the time, whatever the voter does. The
 // voter's deliveries could not time the proposals, because a busy disk lets them come in lumps, many seconds
 // apart. And a leader that works without a limit between its rests always sees how fast it could decide.
 //
@@ -25,18 +23,32 @@ import (
 // There is no throttle where followers pass WRITEs on (Parts.Upstream). Such a season routes around a
 // follower by its lag, and rests would hide that lag.
 
+// restParts is how much rest the leader owes for workParts of time with open proposals. All idle time is
+// rest, so a light load is never held back.
+type restParts int64
+
 const (
-	// The leader owes restParts of rest for workParts of time with open proposals. All idle time is rest, so
-	// a light load is never held back.
-	restParts, workParts = 2, 3
+	workParts = 3
+	// longRests are for a voter that lags and delivers steadily, as it does over a full link. TCP may give its
+	// young connection only a tenth of that link, and the leader then works at nearly twice its usual rate.
+	// The rests stop whenever the voter gains enough, so the clients keep more than half of their usual rate.
+	longRests restParts = 6
+	// shortRests are for a voter that waits for its disk, which is busy or hangs. They leave the clients
+	// three fifths of the time.
+	shortRests restParts = 2
+)
+
+const (
 	// shortestRest is how much the leader owes before it stops. Each stop empties its pipeline.
 	shortestRest = 100 * time.Millisecond
 	// longestRest bounds the pause that clients see after a window that has taken many seconds.
 	longestRest = 2 * time.Second
 	// lumpBytes is how much a voter may deliver at once. It takes a whole feed, and then waits for its disk.
 	lumpBytes = feedBytes * 3 / 2
-	// nearBeats is a lag in heartbeats that distance may explain. At five bytes for four, the rests remove
-	// any other lag of that size within settleBeats.
+	// The wait for another try is so many bytes of deliveries. It doubles with each try that fails.
+	shortestWait, longestWait = lumpBytes / 2, 16 * lumpBytes
+	// nearBeats is a lag in heartbeats that distance may explain. The rests remove any other lag of that size
+	// within settleBeats.
 	nearBeats   = 10
 	settleBeats = 4 * nearBeats
 )
@@ -44,20 +56,24 @@ const (
 // comeback follows a process from its return until it has caught up. The leader rests for it while three
 // conditions hold. Each compares the bytes that the process delivers with those that are decided meanwhile.
 //
-//   - It is fast enough. With the rests, it delivers five bytes for four. A follower on a thin line does not,
-//     nor does one whose disk is slow or hangs. One byte for three without rests earns a try, because TCP
-//     shares a full link unevenly. After a failed try, the next one takes long to earn.
-//   - It needs the rests. It delivers fewer than five bytes for two.
-//   - It is not overdue. At five for four, it has caught up once four times its greatest lag is decided.
+//   - It is fast enough. It delivers seven tenths of what the leader could have decided without the rests.
+//     A follower on a thin line does not, nor does one whose disk is slow or hangs. Only a try of the rests
+//     tells a thin line from a small share of the leader's link, so each comeback begins with one.
+//   - It needs the rests. It delivers fewer than fifteen bytes for eight.
+//   - It is not overdue. It should have caught up once four times its first lag is decided. A later
+//     lag does not count, or a voter that keeps falling behind would get rests for ever.
 type comeback struct {
 	underway bool
-	// moves says that the process has begun to deliver. The time before shows nothing about its speed: it
-	// waits for a feed, or fetches a snapshot.
+	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
+	// speed: it may be fetching a snapshot.
 	moves bool
 	// The first two conditions hold while these sums of bytes are positive. Both are bounded, so that they
 	// follow a change of speed.
 	speed, need int64
-	greatestLag int64
+	wait        int64 // For another try, after the last one that has failed.
+	dry         int64 // The bytes that were decided since it has last delivered.
+	lag         int64
+	firstLag    int64 // Its lag when the rests began.
 	throttled   int64 // The bytes that were decided for its sake between rests.
 	near        int   // For how many heartbeats in a row its lag has been below nearBeats.
 
@@ -66,28 +82,44 @@ type comeback struct {
 	decided int64             // The own odometer.
 }
 
-// helped reports whether the conditions hold.
-func (c *comeback) helped() bool {
-	return c.speed > 0 && c.need > 0 && c.throttled < 4*c.greatestLag
+// rests is how the leader should rest for the process. It is 0 unless the conditions hold.
+func (c *comeback) rests(update int64) restParts {
+	switch {
+	case c.speed <= 0 || c.need <= 0 || c.throttled >= 4*c.firstLag:
+		return 0
+	case c.dry < update && c.lag > update:
+		return longRests
+	}
+	return shortRests
 }
 
-// count takes the bytes between two heartbeats. Update is the length of an UPDATE. The process delivers
-// nothing while one arrives, so both sums allow for that.
-func (c *comeback) count(delivered, decided, update int64, withRests bool) {
-	due := decided / 3
-	if withRests {
-		due = decided * 5 / 4
+// newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
+// while one arrives, so both sums allow for that.
+func newComeback(update int64) comeback {
+	return comeback{underway: true, speed: 2 * update, need: -update}
+}
+
+// count takes the bytes between two heartbeats. Rested says that the throttle has held the leader back.
+func (c *comeback) count(delivered, decided, update int64, rested bool) {
+	speed := c.speed + delivered
+	if rests := c.rests(update); rested && rests > 0 {
+		unthrottled := decided * int64(rests+workParts) / workParts
+		speed -= unthrottled * 7 / 10
 		c.throttled += decided
 	}
-	speed := c.speed + delivered - due
 	switch {
-	case c.speed <= 0 && speed > 0: // A try begins.
+	case c.speed <= 0 && speed > 0: // Another try begins.
 		speed += 2 * update
-	case withRests && speed <= 0: // It has failed.
-		speed = -lumpBytes
+	case c.speed > 0 && speed <= 0: // A try has failed.
+		c.wait = min(max(2*c.wait, shortestWait), longestWait)
+		speed = -c.wait
 	}
-	c.speed = min(max(speed, -lumpBytes), lumpBytes)
-	c.need = min(max(c.need+decided*5/2-delivered, -update), lumpBytes)
+	c.dry += decided
+	if delivered > 0 {
+		c.dry = 0
+	}
+	c.speed = min(speed, lumpBytes)
+	c.need = min(max(c.need+decided*15/8-delivered, -update), lumpBytes)
 }
 
 // beginComeback hears that a process is in touch again. An unfinished comeback goes on, because a process
@@ -98,7 +130,7 @@ func (t *TOB) beginComeback(o *peer) {
 	}
 	c := &o.comeback.Value
 	if !c.underway {
-		*c = comeback{underway: true, need: -int64(t.Limits.Update)}
+		*c = newComeback(int64(t.Limits.Update))
 	}
 	c.decided, c.near = t.throttle.Value.odometer.last.bytes, 0
 }
@@ -119,13 +151,16 @@ func (t *TOB) followComeback(o *peer) {
 		return
 	}
 	reached := meter.before(o.next)
-	if c.moves {
-		withRests := c.helped() && t.throttle.Value.rested
-		c.count(reached-meter.before(c.next), meter.last.bytes-c.decided, int64(t.Limits.Update), withRests)
+	if c.moves && t.leader == t.self {
+		delivered, decided := reached-meter.before(c.next), meter.last.bytes-c.decided
+		c.count(delivered, decided, int64(t.Limits.Update), t.throttle.Value.rested)
 	}
-	c.moves = c.moves || c.next != 0 && o.next > c.next
+	c.moves = c.moves || o.feed != nil || c.next != 0 && o.next > c.next
 	c.next, c.decided = o.next, meter.last.bytes
-	c.greatestLag = max(c.greatestLag, c.decided-reached)
+	c.lag = c.decided - reached
+	if c.throttled == 0 {
+		c.firstLag = c.lag
+	}
 }
 
 // isBack reports whether a process has caught up. Its disk must have done so too, which its checkpoints show.
@@ -144,7 +179,7 @@ func (t *TOB) isBack(o *peer) bool {
 // throttle is the leader's account of work and rest.
 type throttle struct {
 	odometer odometer
-	on       bool // Some voter is helped. The fields below are zero otherwise.
+	parts    restParts // It is 0 unless some voter is helped, and so are the fields below.
 
 	owed    time.Duration // The rest that is due.
 	counted time.Duration // The time up to which it is counted.
@@ -154,36 +189,40 @@ type throttle struct {
 	alarm   bool          // A timer is set for the end of the rest.
 }
 
-// helps reports whether this process leads, and rests for some voter.
-func (t *TOB) helps() bool {
-	helped := func(p process.ID) bool {
-		o := t.peers[p]
-		return o != nil && o.comeback.Value.helped() && t.hears(p)
+// restsNeeded is the longest rests that some voter needs. It is 0 unless this process leads.
+func (t *TOB) restsNeeded() (parts restParts) {
+	if t.leader != t.self {
+		return 0
 	}
-	return t.leader == t.self && slices.ContainsFunc(t.Configurations.view.Value.latest.Members, helped)
+	for _, p := range t.Configurations.view.Value.latest.Members {
+		if o := t.peers[p]; o != nil && t.hears(p) {
+			parts = max(parts, o.comeback.Value.rests(int64(t.Limits.Update)))
+		}
+	}
+	return parts
 }
 
 // switchThrottle follows each regular heartbeat. While the throttle is on, it also precedes each batch,
 // because the last heartbeat of a voter may have come.
 func (t *TOB) switchThrottle() {
-	s := &t.throttle.Value
-	switch on := t.helps(); {
-	case on && !s.on:
-		s.on, s.counted = true, t.Pacing.Now()
-	case !on && s.on:
+	s, parts := &t.throttle.Value, t.restsNeeded()
+	if parts == 0 {
 		*s = throttle{odometer: s.odometer}
+	} else if s.parts == 0 {
+		s.counted = t.Pacing.Now()
 	}
+	s.parts = parts
 }
 
 // countRest brings the account up to date. It ends each turn.
 func (t *TOB) countRest() {
 	s := &t.throttle.Value
-	if !s.on {
+	if s.parts == 0 {
 		return
 	}
 	now := t.Pacing.Now()
 	if passed := now - s.counted; s.working {
-		s.owed = min(s.owed+passed*restParts/workParts, longestRest)
+		s.owed = min(s.owed+passed*time.Duration(s.parts)/workParts, longestRest)
 	} else {
 		s.owed = max(s.owed-passed, 0)
 	}
@@ -209,7 +248,7 @@ func (t *TOB) sendsDecisions() (sends bool) {
 // rests reports whether the next batch must wait. A turn follows when the rest ends.
 func (t *TOB) rests() bool {
 	s := &t.throttle.Value
-	if !s.on {
+	if s.parts == 0 {
 		return false
 	}
 	t.switchThrottle()

@@ -6,41 +6,43 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// Each case gives the bytes between two heartbeats, in hundredths of what the leader decides without rests.
+// Each case gives the bytes that the follower could deliver between two heartbeats, while the leader works and
+// while it rests. They are in hundredths of what the leader decides without rests.
 func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
-	const update, hundredth, beats, decidedWithRests = 1 << 20, 2 << 10, 10_000, 60
+	const update, hundredth, beats = 1 << 20, 2 << 10, 20_000
 	for name, c := range map[string]struct {
-		delivered, withRests int64
-		share                float64 // Of the heartbeats with rests.
+		working, resting int64
+		kept             float64 // The share of their rate without rests that the clients keep.
 	}{
-		"an equal share of the link": {100, 140, 1},
-		"a smaller share, by TCP":    {45, 85, 1},
-		"an equal disk":              {100, 100, 1},
-		"a thin line":                {25, 25, 0},
-		"a line of half the speed":   {50, 50, 0.05},
-		"a hung disk":                {0, 0, 0},
-		"room to catch up":           {300, 300, 0},
+		"an equal share of the link": {100, 200, 0.70},
+		"a tenth of the link":        {11, 111, 0.39},
+		"an equal disk":              {100, 100, 0.53},
+		"a thin line":                {25, 25, 1},
+		"a line of half the speed":   {50, 50, 0.98},
+		"a hung disk":                {0, 0, 1},
+		"room to catch up":           {300, 300, 1},
 	} {
-		back, rests := comeback{need: -update, greatestLag: 1 << 40}, 0
+		back := newComeback(update)
+		back.lag, back.firstLag = 1<<40, 1<<40
+		var all int64
 		for range beats {
-			if back.helped() {
-				rests++
-				back.count(c.withRests*hundredth, decidedWithRests*hundredth, update, true)
-			} else {
-				back.count(c.delivered*hundredth, 100*hundredth, update, false)
-			}
+			rests := int64(back.rests(update))
+			decided := 100 * hundredth * workParts / (workParts + rests)
+			delivered := hundredth * (c.working*workParts + c.resting*rests) / (workParts + rests)
+			back.count(delivered, decided, update, rests > 0)
+			all += decided
 		}
-		assert.InDelta(t, c.share, float64(rests)/beats, 0.02, name)
+		assert.InDelta(t, c.kept, float64(all)/(100*hundredth*beats), 0.02, name)
 	}
 }
 
 // A distant follower delivers all that is decided, and its heartbeats never show that it has caught up.
 func TestTheRestsForOneComebackEnd(t *testing.T) {
 	const update = 1 << 20
-	back := comeback{speed: lumpBytes, need: lumpBytes, greatestLag: update}
+	back := comeback{speed: lumpBytes, need: lumpBytes, firstLag: update}
 	for range 4 {
-		assert.True(t, back.helped())
+		assert.Positive(t, back.rests(update))
 		back.count(update, update, update, true)
 	}
-	assert.False(t, back.helped())
+	assert.Zero(t, back.rests(update))
 }

@@ -109,13 +109,13 @@ func (c *scene) requireOwnPace(free float64) {
 	require.Greater(c.t, rate, 0.9*free, "CU2 Own pace")
 }
 
-// The leader's link has room for what the thin line does not take. That line carries a quarter of the
-// decisions, which earns no try of the rests.
+// The leader's link has room for what the thin line does not take. The leader tries the rests, and gives
+// them up.
 func TestCU2AThinLineSetsNoPace(t *testing.T) {
 	fullLinks(catalog.Default).play(t, func(c *scene) {
 		c.Limit(late, fullLink, fullLink/5)
 		c.restart(2 * time.Second)
-		c.pass(3 * time.Second)
+		require.Greater(c.t, c.rate(func() { c.pass(6 * time.Second) }), c.usual, "CU2 Own pace, with the try")
 		c.requireOwnPace(1.6 * c.usual)
 	})
 }
@@ -127,6 +127,18 @@ func TestCU2ASlightlyThinnerLineSetsNoPace(t *testing.T) {
 		c.Limit(late, fullLink, fullLink*0.85)
 		c.pass(5 * time.Second)
 		c.requireOwnPace(2 * c.usual)
+	})
+}
+
+// A slower disk makes the follower lose touch again and again, so it always seems to return. The leader may
+// rest for it at first.
+func TestCU2ASlowerDiskSetsNoPace(t *testing.T) {
+	fullDisks(catalog.Default).play(t, func(c *scene) {
+		c.LimitDisk(late, fullDisk*0.6)
+		c.restart(2 * time.Second)
+		c.pass(40 * time.Second)
+		// The feed reads from the leader's disk, which costs nearly a tenth of the rate.
+		require.Greater(c.t, c.rate(func() { c.pass(40 * time.Second) }), 0.8*c.usual, "CU2 Own pace")
 	})
 }
 
