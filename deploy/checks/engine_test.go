@@ -215,7 +215,11 @@ func (c *container) exec(t *testing.T, in io.Reader, line ...string) (string, er
 	var out, notes bytes.Buffer
 	cmd := c.command(t, line)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = in, &out, &notes
-	if err := c.do(cmd.Run); err != nil {
+	err := c.do(cmd.Start)
+	if err == nil {
+		err = cmd.Wait() // The namespace's thread must stay free, because a command may wait for another one.
+	}
+	if err != nil {
 		return "", fmt.Errorf("%q in container %d: %w: %s%s", line, c.id, err, &out, &notes)
 	}
 	return out.String(), nil
