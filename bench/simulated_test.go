@@ -142,7 +142,8 @@ func TestAChangeOfLeaderInTheWarmUpIsTold(t *testing.T) {
 	p, err := Simulation{}.Run(t.Context(), brief(Setting{Processes: 3, Size: 2 << 20, Outstanding: 16}))
 	require.NoError(t, err)
 	each := p.points[0].Each
-	require.Greater(t, each[1].BytesSent+each[2].BytesSent, float64(2<<20), "another process sends the values")
+	byOthers := each[1].BytesSent + each[2].BytesSent
+	require.Greater(t, byOthers, float64(2<<20), "another process sends the values")
 	assert.True(t, p.points[0].LeaderChanged)
 	tables, caption := said(t, p)
 	assert.Contains(t, tables, "the leader changed under the load")

@@ -29,9 +29,9 @@ type restParts int64
 
 const (
 	workParts = 3
-	// longRests are for a voter that lags and delivers steadily, as it does over a full link. TCP may give its
-	// young connection only a tenth of that link, and the leader then works at nearly twice its usual rate.
-	// The rests stop whenever the voter gains enough, so the clients keep more than half of their usual rate.
+	// longRests are for a voter that lags and delivers steadily, as it does over a full link. TCP may give
+	// its young connection only a tenth of that link, and the leader then works at nearly twice its usual
+	// rate. The rests stop whenever the voter gains enough, so the clients keep half of their usual rate.
 	longRests restParts = 6
 	// shortRests are for a voter that waits for its disk, which is busy or hangs. They leave the clients
 	// three fifths of the time.

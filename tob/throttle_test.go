@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 )
 
-// Each case gives the bytes that the follower could deliver between two heartbeats, while the leader works and
-// while it rests. They are in hundredths of what the leader decides without rests.
+// Each case gives the bytes that the follower could deliver between two heartbeats, while the leader works
+// and while it rests. They are in hundredths of what the leader decides without rests.
 func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 	const update, hundredth, beats = 1 << 20, 2 << 10, 20_000
 	for name, c := range map[string]struct {

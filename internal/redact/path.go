@@ -6,8 +6,8 @@ import (
 )
 
 // IsPath reports whether a text that should be the path of a credential may be shown. The text may be the
-// credential itself, and nothing in its form tells a password from a file's name. So its first name must exist
-// on this machine: /etc for /etc/paxon/token, and token for token.
+// credential itself, and nothing in its form tells a password from a file's name. So its first name must
+// exist on this machine: /etc for /etc/paxon/token, and token for token.
 func IsPath(text string) bool {
 	names := strings.TrimLeft(text, "/")
 	first, _, _ := strings.Cut(names, "/")

@@ -102,11 +102,12 @@ func concealPath(e *Error, text string, of reflect.Type) *Error {
 	entry := entryAt(text, e.Line)
 	for _, l := range leaves(of, "", nil) {
 		outermost, _, _ := strings.Cut(l.key, ":")
+		inEntry := strings.HasPrefix(entry, outermost) && strings.Contains(entry, keyOf(l.field)+":")
 		switch {
 		case !credentialPath(l.field):
 		case e.Key == l.key:
 			return &Error{e.Line, e.Key, notShown, e.Expected}
-		case e.Key == "" && strings.HasPrefix(entry, outermost) && strings.Contains(entry, keyOf(l.field)+":"):
+		case e.Key == "" && inEntry:
 			return &Error{e.Line, outermost, notShown, "YAML, with each path in single quotes"}
 		}
 	}

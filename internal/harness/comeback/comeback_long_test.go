@@ -115,7 +115,8 @@ func TestCU2AThinLineSetsNoPace(t *testing.T) {
 	fullLinks(catalog.Default).play(t, func(c *scene) {
 		c.Limit(late, fullLink, fullLink/5)
 		c.restart(2 * time.Second)
-		require.Greater(c.t, c.rate(func() { c.pass(6 * time.Second) }), c.usual, "CU2 Own pace, with the try")
+		withTheTry := c.rate(func() { c.pass(6 * time.Second) })
+		require.Greater(c.t, withTheTry, c.usual, "CU2 Own pace")
 		c.requireOwnPace(1.6 * c.usual)
 	})
 }
