@@ -51,10 +51,12 @@ const (
 	// within settleBeats.
 	nearBeats   = 10
 	settleBeats = 4 * nearBeats
+	// A load is a trickle if it decides less than one UPDATE in so many heartbeats.
+	trickleBeats = 128
 )
 
-// comeback follows a process from its return until it has caught up. The leader rests for it while three
-// conditions hold. Each compares the bytes that the process delivers with those that are decided meanwhile.
+// comeback follows a process from its return until it has caught up. The leader rests for it while four
+// conditions hold. They count the bytes that the process delivers, and those that are decided meanwhile.
 //
 //   - It is fast enough. It delivers seven tenths of what the leader could have decided without the rests.
 //     A follower on a thin line does not, nor does one whose disk is slow or hangs. Only a try of the rests
@@ -62,6 +64,8 @@ const (
 //   - It needs the rests. It delivers fewer than fifteen bytes for eight.
 //   - It is not overdue. It should have caught up once four times its first lag is decided. A later
 //     lag does not count, or a voter that keeps falling behind would get rests for ever.
+//   - The load is more than a trickle. Callers with short messages can keep an instance open all the time
+//     and fill nothing. The bytes of a single try would then last for many minutes.
 type comeback struct {
 	underway bool
 	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
@@ -70,6 +74,7 @@ type comeback struct {
 	// The first two conditions hold while these sums of bytes are positive. Both are bounded, so that they
 	// follow a change of speed.
 	speed, need int64
+	trickle     int64 // The last condition holds unless this sum, which is bounded too, is positive.
 	wait        int64 // For another try, after the last one that has failed.
 	dry         int64 // The bytes that were decided since it has last delivered.
 	lag         int64
@@ -85,7 +90,7 @@ type comeback struct {
 // rests is how the leader should rest for the process. It is 0 unless the conditions hold.
 func (c *comeback) rests(update int64) restParts {
 	switch {
-	case c.speed <= 0 || c.need <= 0 || c.throttled >= 4*c.firstLag:
+	case c.speed <= 0 || c.need <= 0 || c.throttled >= 4*c.firstLag || c.trickle > 0:
 		return 0
 	case c.dry < update && c.lag > update:
 		return longRests
@@ -120,6 +125,7 @@ func (c *comeback) count(delivered, decided, update int64, rested bool) {
 	}
 	c.speed = min(speed, lumpBytes)
 	c.need = min(max(c.need+decided*15/8-delivered, -update), lumpBytes)
+	c.trickle = min(max(c.trickle+update/trickleBeats-decided, -update), update)
 }
 
 // beginComeback hears that a process is in touch again. An unfinished comeback goes on, because a process

@@ -121,6 +121,18 @@ func TestCU2AThinLineSetsNoPace(t *testing.T) {
 	})
 }
 
+// The callers wait for round trips, and fill only the thin line. A try of the rests would take minutes.
+func TestCU2AThinLineSetsNoPaceForShortMessages(t *testing.T) {
+	s := setting{variant: catalog.Default, link: freeLink, roundTrip: 40 * time.Millisecond, message: 200}
+	s.play(t, func(c *scene) {
+		c.Limit(late, freeLink, 80_000)
+		c.restart(30 * time.Second)
+		for range 4 {
+			c.requireOwnPace(c.usual)
+		}
+	})
+}
+
 // The follower is quick enough for the throttle, but has not been away.
 func TestCU2ASlightlyThinnerLineSetsNoPace(t *testing.T) {
 	setting{variant: catalog.Default, link: fullLink}.play(t, func(c *scene) {
