@@ -32,11 +32,13 @@ func mustHaveValue(f reflect.StructField) bool { return secret(f) || credentialP
 // expectedPath is what an error expects in place of a credential.
 const expectedPath = "the path of a file, and not its content"
 
-// checkPath refuses the path of a credential if it is empty, as checkSecret does, or is a key itself.
+// checkPath refuses the path of a credential as checkSecret does, and also if it is a key itself.
 func checkPath(text string, line int, key string) error {
 	switch {
 	case strings.TrimSpace(text) == "":
 		return &Error{line, key, "empty", "the path of a file, or no such key"}
+	case text == placeholder:
+		return &Error{line, key, placeholder, "the path that this text stands for"}
 	case redact.IsPEM(text):
 		return &Error{line, key, notShown, expectedPath}
 	}
@@ -102,13 +104,17 @@ func concealPath(e *Error, text string, of reflect.Type) *Error {
 	entry := entryAt(text, e.Line)
 	for _, l := range leaves(of, "", nil) {
 		outermost, _, _ := strings.Cut(l.key, ":")
-		inEntry := strings.HasPrefix(entry, outermost) && strings.Contains(entry, keyOf(l.field)+":")
+		around := e.Key == "" || strings.HasPrefix(l.key, e.Key+":")
 		switch {
 		case !credentialPath(l.field):
 		case e.Key == l.key:
 			return &Error{e.Line, e.Key, notShown, e.Expected}
-		case e.Key == "" && inEntry:
-			return &Error{e.Line, outermost, notShown, "YAML, with each path in single quotes"}
+		case around && strings.HasPrefix(entry, outermost) && strings.Contains(entry, keyOf(l.field)+":"):
+			expected := e.Expected
+			if strings.HasPrefix(expected, "YAML") { // The parser's own message may quote the value.
+				expected = "YAML, with each path in single quotes"
+			}
+			return &Error{e.Line, outermost, notShown, expected}
 		}
 	}
 	return e

@@ -77,7 +77,8 @@ func (f file) unreadable(err error) *FileError {
 	e := f.wrong(fmt.Sprintf("cannot be read (%v)", reason), "a text file that this user may read")
 	e.Err = err
 	if !redact.IsPath(f.path) {
-		e.Expected, e.Err = pathOnly, reason // The error of Open quotes the path.
+		e.Expected = pathOnly + ": check the spelling, and the working directory if the path is relative"
+		e.Err = reason // The error of Open quotes the path.
 	}
 	return e
 }

@@ -101,7 +101,22 @@ func TestAPasswordInPlaceOfItsPathIsNotShown(t *testing.T) {
 			hides(key, Check{Environment: []string{variableOf(key) + "=" + value}}, file)
 			hides(key, Check{}, file+entry(key, value))
 		}
+		hides(key, Check{}, file+strings.Replace(entry(key, "hunter2"), " hunter2", "hunter2", 1))
 	})
+}
+
+// An error that hides a path must still say what is wrong.
+func TestAMistakeNearAHiddenPathGetsItsAdvice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for lines, advice := range map[string]string{
+		"tls:\n  cert: /etc/a\n\tkey: /etc/b": "not a tab",
+		"tls:\n  cert: /etc/a\n key: /etc/b":  "the indentation of the lines around it",
+		"tls:\n  secret: clustre.pem":         "check the spelling, and the working directory",
+		"tls:\n  secret: (hidden)":            "expected the path that this text stands for",
+	} {
+		_, err := check(t, Check{}, ofNode+"process: 1\n"+lines+"\n")
+		assert.ErrorContains(t, err, advice, lines)
+	}
 }
 
 // A template leaves a path empty if its variable is missing. The server would then admit everybody.
