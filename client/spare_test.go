@@ -36,7 +36,7 @@ func dialSlowly(t *testing.T) (*client.Client, *atomic.Int64) {
 // answerUnlessLate is a process that gives up a connection without a first header after 5 s. The news of that
 // crosses the next request.
 func answerUnlessLate(conn net.Conn) {
-	defer conn.Close() //nolint:errcheck // It always succeeds.
+	defer conn.Close()
 	accepted, in := time.Now(), bufio.NewReader(conn)
 	for first := true; ; first = false {
 		_, err := http.ReadRequest(in)

@@ -38,6 +38,17 @@ const (
 // titleColumns is the length of the longest name of a built-in variant.
 const titleColumns = 29
 
+const variantsExamples = `  paxon variants
+
+  # What each variant needs of its processes, disks and clocks.
+  paxon variants --assumptions
+
+  # With the costs of a broadcast by the leader, too.
+  paxon variants --json
+
+  # The best variant for your regions.
+  paxon variants --latency places.csv`
+
 func newVariantsCommand(p cli.Program) *cobra.Command {
 	var asJSON, assumptions bool
 	var latency string
@@ -76,17 +87,8 @@ can change. It simulates the variants with each leader. The file has the round
 trips in milliseconds, as a table or in lines such as
 "Paris,Tokyo,217" (docs/benchmarks.md).`,
 			countedProcesses, countedWindow, countedProcesses, mostCounted, regions.MaxPlaces),
-		Example: `  paxon variants
-
-  # What each variant needs of its processes, disks and clocks.
-  paxon variants --assumptions
-
-  # With the costs of a broadcast by the leader, too.
-  paxon variants --json
-
-  # The best variant for your regions.
-  paxon variants --latency places.csv`,
-		Args: shell.NoArguments,
+		Example: variantsExamples,
+		Args:    shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := checkCounted(c.Flags(), processes, assumptions && !asJSON); err != nil {
 				return err

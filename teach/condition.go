@@ -96,7 +96,8 @@ func withoutRival(pattern, clause string) string {
 // of CASPaxos.
 func (r *Run) valuesIn(e sim.TraceEvent) (values []string) {
 	for text := e.Text; strings.Contains(text, `"`); {
-		text = text[strings.Index(text, `"`):]
+		_, behind, _ := strings.Cut(text, `"`)
+		text = `"` + behind
 		quoted, err := strconv.QuotedPrefix(text)
 		if err != nil {
 			break
