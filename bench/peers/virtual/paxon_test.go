@@ -49,6 +49,7 @@ func (x *paxon) start(p int) {
 		Cluster: "virtual", Process: process.ID(p), Dir: "/data", Peers: map[process.ID]string{},
 		Composition: &x.variant, Network: endpoint{x, p}, Log: "panic", RetainBytes: 8 << 20,
 		LeaderChanged: func(leader process.ID) { x.led(p, int(leader)) },
+		AutoInit:      true,
 	}
 	if x.learns(p) {
 		c.Deliver = func(node.Delivery) { x.delivered[p].Add(1) }
