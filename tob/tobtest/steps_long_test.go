@@ -153,6 +153,25 @@ func ignoresDisk() seasons.Variant {
 	return v
 }
 
+// boasting is the links of an Ω whose heartbeats always say that their sender is fit.
+type boasting struct{ process.Net[omega.Heartbeat] }
+
+func (b boasting) Send(to process.ID, h omega.Heartbeat) {
+	h.Fit = true
+	b.Net.Send(to, h)
+}
+
+func alwaysFit() seasons.Variant {
+	v := seasons.Paxos()
+	detector := v.Omega
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+	) omega.Part {
+		return detector(h, boasting{net}, c, hooks)
+	}
+	return v
+}
+
 // Each mistake passes the scripts.
 func TestEachKindOfStepFindsAMistake(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -171,11 +190,8 @@ func TestEachKindOfStepFindsAMistake(t *testing.T) {
 			}),
 			"away after the outages", "MaxTimeout",
 		},
-		"an election awaits all": {awaitsAll(), "away when an outage ends", "look at the election"},
-		"a deaf process is fit": {
-			withOmega(func(_ *seasons.Host, c *omega.Config) { c.Alone = true }),
-			"hears no process", "Heartbeat.Fit",
-		},
+		"an election awaits all":       {awaitsAll(), "away when an outage ends", "look at the election"},
+		"a deaf process is fit":        {alwaysFit(), "hears no process", "Heartbeat.Fit"},
 		"an election ignores Ω":        {ignoresOmega(t), "disk hangs", "Host.Suspects"},
 		"an election hides its leader": {hidesSuspects(t), "disk hangs", "elects none"},
 		"Ω ignores the disk":           {ignoresDisk(), "disk hangs", "Hooks.Healthy"},
