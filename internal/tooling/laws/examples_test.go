@@ -59,7 +59,7 @@ func run(t *testing.T, dir string, args ...string) (out string, err error) {
 func TestExamplesCanBeCopied(t *testing.T) {
 	dir := copied(t, map[string]string{".": "examples"})
 	const quick = "^(Example|TestRefused|TestLinesGetPositions|TestInTheSimulator|" +
-		"TestAnEmptyNameIsRefused|TestTheOperatorGetsOnlyItsOwnPaths)$"
+		"TestAnEmptyNameIsRefused|TestTheOperatorGetsOnlyItsOwnPaths|TestTheLeaderTalksOnlyToRelays)$"
 	out, err := run(t, dir, "test", "-run", quick, "./...")
 	require.NoError(t, err, out)
 	require.NotContains(t, out, "no tests to run")
