@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -102,4 +103,21 @@ func TestTheLargestClusterIsSimulated(t *testing.T) {
 	got := predictOne(t, Simulation{Passed: func(d time.Duration) { passed = d }}, simulatedConfig(s))
 	assert.InEpsilon(t, 1e9/8/(MaxSimulated-1), got.MBPerSecond*1e6, 0.05)
 	assert.Positive(t, passed, "there is progress within a point")
+}
+
+func TestALargeClusterSaysThatItLacksFastFailover(t *testing.T) {
+	for _, c := range []struct {
+		processes int
+		suspicion time.Duration
+		lacks     bool
+	}{{25, 0, false}, {26, 0, true}, {26, time.Second, false}} {
+		config := brief(Setting{Processes: c.processes, Size: 128, Outstanding: 1})
+		config.Suspicion = c.suspicion
+		p, err := Simulation{}.Run(t.Context(), config)
+		require.NoError(t, err)
+		tables, caption := said(t, p)
+		assert.Equal(t, c.lacks, strings.Contains(tables, "fast failover is off"), c)
+		assert.Equal(t, c.lacks, strings.Contains(caption, "fast failover is off"), c)
+		assert.NotContains(t, caption, "the leader changed", c)
+	}
 }

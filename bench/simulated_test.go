@@ -149,20 +149,3 @@ func TestAChangeOfLeaderInTheWarmUpIsTold(t *testing.T) {
 	assert.Contains(t, tables, "the leader changed under the load")
 	assert.Contains(t, caption, "the leader changed under the load")
 }
-
-func TestALargeClusterSaysThatItLacksFastFailover(t *testing.T) {
-	for _, c := range []struct {
-		processes int
-		suspicion time.Duration
-		lacks     bool
-	}{{25, 0, false}, {26, 0, true}, {26, time.Second, false}} {
-		config := brief(Setting{Processes: c.processes, Size: 128, Outstanding: 1})
-		config.Suspicion = c.suspicion
-		p, err := Simulation{}.Run(t.Context(), config)
-		require.NoError(t, err)
-		tables, caption := said(t, p)
-		assert.Equal(t, c.lacks, strings.Contains(tables, "fast failover is off"), c)
-		assert.Equal(t, c.lacks, strings.Contains(caption, "fast failover is off"), c)
-		assert.NotContains(t, caption, "the leader changed", c)
-	}
-}

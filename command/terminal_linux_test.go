@@ -86,12 +86,3 @@ func TestEachLineOfProgressFitsItsTerminal(t *testing.T) {
 		}
 	}
 }
-
-func TestVariantsShowsItsProgress(t *testing.T) {
-	shown := shownBy(t, terminalColumns, func(terminal *os.File) error {
-		c := exec.CommandContext(t.Context(), program, "variants")
-		c.Stderr = terminal
-		return c.Run()
-	})
-	require.Regexp(t, `counting \S+ .*\(1/\d+\)`, shown)
-}

@@ -34,3 +34,22 @@ func TestSegmentsAreReused(t *testing.T) {
 		})
 	}
 }
+
+// A follower may have written nothing into its share. But it would name its clients as before.
+func TestAnEmptiedDirectoryIsRefusedByItsSegments(t *testing.T) {
+	for _, c := range []*cluster{onMemory(t, "grant", 1), onMemory(t, "summer", 3), tableCluster(t)} {
+		c.open(1, 2)
+		c.broadcast(2, "first")
+		c.close(1, 2)
+		emptied := c.configs[2]
+		emptied.Dir = t.TempDir()
+		const refusal = "is new, but p2 has used the segments"
+		require.ErrorContains(t, emptied.CheckMemory(), refusal)
+		for range 2 {
+			_, err := Open(emptied)
+			require.ErrorContains(t, err, refusal, emptied.Variant)
+		}
+		c.open(2, 3) // One has its own directory, and the other is late.
+		c.broadcast(3, "second")
+	}
+}

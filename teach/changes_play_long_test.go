@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/harness/sweep"
+	"paxon/sim"
 	"paxon/teach"
 	"paxon/teach/stories"
 )
@@ -141,4 +143,21 @@ func TestAnExportedTestOfCASPaxosRuns(t *testing.T) {
 	out, err = run("caspaxos")
 	require.Error(t, err, out)
 	require.Contains(t, out, `the property that falls is ""`)
+}
+
+func TestCASPaxosOffersOnlyThePossibleCalls(t *testing.T) {
+	grows := func(d *desk) bool {
+		return slices.ContainsFunc(d.Calls, func(c sim.Call) bool { return c.Name == "grow" })
+	}
+	require.False(t, grows(open(t, "caspaxos register")))
+
+	d := open(t, "caspaxos=3 register", "p1 appends X")
+	require.True(t, grows(d))
+	require.NotEmpty(t, d.Cards[0].Refuses["read"], "its append is open")
+	require.Empty(t, d.Cards[1].Refuses["read"])
+	require.Contains(t, d.Cards[4].Refuses["read"], "no member")
+
+	d.orders("...", "p2 grows", "...")
+	require.False(t, grows(d))
+	require.Empty(t, d.Cards[4].Refuses["read"])
 }

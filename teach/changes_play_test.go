@@ -72,23 +72,6 @@ func TestCASPaxosRefusesSettingsThatMeanNothing(t *testing.T) {
 	require.False(t, open(t, "paxos register").OneLevel)
 }
 
-func TestCASPaxosOffersOnlyThePossibleCalls(t *testing.T) {
-	grows := func(d *desk) bool {
-		return slices.ContainsFunc(d.Calls, func(c sim.Call) bool { return c.Name == "grow" })
-	}
-	require.False(t, grows(open(t, "caspaxos register")))
-
-	d := open(t, "caspaxos=3 register", "p1 appends X")
-	require.True(t, grows(d))
-	require.NotEmpty(t, d.Cards[0].Refuses["read"], "its append is open")
-	require.Empty(t, d.Cards[1].Refuses["read"])
-	require.Contains(t, d.Cards[4].Refuses["read"], "no member")
-
-	d.orders("...", "p2 grows", "...")
-	require.False(t, grows(d))
-	require.Empty(t, d.Cards[4].Refuses["read"])
-}
-
 func TestNoSearchWhereItFindsNothing(t *testing.T) {
 	d := open(t, "caspaxos/removed-at-a-quorum register")
 	require.False(t, d.Hunted)

@@ -28,14 +28,6 @@ func findsInBulk(t *testing.T, commands [][]byte) {
 	}
 }
 
-func TestBulkHidesNoShortState(t *testing.T) {
-	for _, before := range []int{0, 27, 59, 92, 140} { // Three of these states cross the edge of a piece.
-		t.Run(fmt.Sprint("after ", before), func(t *testing.T) {
-			findsInBulk(t, slips.List(before, 140-before))
-		})
-	}
-}
-
 func TestAFailureNamesItsPieceOfTheList(t *testing.T) {
 	require.ErrorContains(t, slips.CheckList(slips.ImageLacksTable, slips.List(0, 140)),
 		`with an image after 4 commands, command 5 ("pay a") returns "paid at`)

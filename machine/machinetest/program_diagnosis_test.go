@@ -79,23 +79,6 @@ func (m *expiring) Restore(r io.Reader) error {
 	return m.words.Restore(r)
 }
 
-func TestTheDiagnosisPausesWithinAShortState(t *testing.T) {
-	p := machinetest.Program[*expiring]{
-		New: func() *expiring { return &expiring{words: words{}} }, Seeds: 300,
-		Command: func(r *rand.Rand, m *expiring) []byte {
-			if m.isOpen() {
-				return []byte("commit")
-			}
-			return []byte([]string{"begin", "get", "get"}[r.IntN(3)])
-		},
-	}
-	for ; p.FirstSeed < 5000; p.FirstSeed += 1000 {
-		f := machinetest.Find(t, p)
-		require.NotNil(t, f)
-		require.Equal(t, machinetest.ReadsClock, f.Mistake, "seed %d", f.Seed)
-	}
-}
-
 // summing leaves its total out of the image.
 type summing struct {
 	words

@@ -15,29 +15,6 @@ import (
 	"paxon/machine/machinetest"
 )
 
-func TestSimulateNamesTheSlipOfADurableMachine(t *testing.T) {
-	for slip, c := range map[slips.Slip]struct {
-		mistake machinetest.Mistake
-		words   string
-	}{
-		slips.BatchUnread:     {machinetest.MissesBatch, "in one ApplyAll, and returns another result"},
-		slips.BatchOfOneTime:  {machinetest.MissesBatch, "Take Time and Term from each command"},
-		slips.OpenWithoutLoad: {machinetest.ForgetsState, "Let Open load"},
-		slips.RestoreInMemory: {machinetest.ForgetsState, "not only a cache"},
-		slips.MarkAtSync:      {machinetest.ForgetsState, "without a Sync"},
-		slips.NoEmptyMark:     {machinetest.LosesMark, "an ApplyAll without commands and a Sync, and gets"},
-	} {
-		t.Run(string(slip), func(t *testing.T) {
-			p := slips.Program(slip)
-			p.Seeds, p.Commands = 50, 24
-			f := machinetest.Find(t, p)
-			require.NotNil(t, f)
-			require.Equal(t, c.mistake, f.Mistake, f)
-			require.ErrorContains(t, f, c.words)
-		})
-	}
-}
-
 func TestSimulateNamesAWrapperThatHidesDurable(t *testing.T) {
 	f := machinetest.Find(t, slips.Wrapped())
 	require.NotNil(t, f)

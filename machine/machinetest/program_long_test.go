@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/killboard/slips"
 	"paxon/machine"
 	"paxon/machine/machinetest"
 )
@@ -267,4 +268,44 @@ func TestSimulateDrivesADurableMachine(t *testing.T) {
 	}
 	machinetest.Simulate(t, program("", 20))
 	_ = finds(t, program(machinetest.LosesState, 200), machinetest.LosesState)
+}
+
+func TestTheDiagnosisPausesWithinAShortState(t *testing.T) {
+	p := machinetest.Program[*expiring]{
+		New: func() *expiring { return &expiring{words: words{}} }, Seeds: 300,
+		Command: func(r *rand.Rand, m *expiring) []byte {
+			if m.isOpen() {
+				return []byte("commit")
+			}
+			return []byte([]string{"begin", "get", "get"}[r.IntN(3)])
+		},
+	}
+	for ; p.FirstSeed < 5000; p.FirstSeed += 1000 {
+		f := machinetest.Find(t, p)
+		require.NotNil(t, f)
+		require.Equal(t, machinetest.ReadsClock, f.Mistake, "seed %d", f.Seed)
+	}
+}
+
+func TestSimulateNamesTheSlipOfADurableMachine(t *testing.T) {
+	for slip, c := range map[slips.Slip]struct {
+		mistake machinetest.Mistake
+		words   string
+	}{
+		slips.BatchUnread:     {machinetest.MissesBatch, "in one ApplyAll, and returns another result"},
+		slips.BatchOfOneTime:  {machinetest.MissesBatch, "Take Time and Term from each command"},
+		slips.OpenWithoutLoad: {machinetest.ForgetsState, "Let Open load"},
+		slips.RestoreInMemory: {machinetest.ForgetsState, "not only a cache"},
+		slips.MarkAtSync:      {machinetest.ForgetsState, "without a Sync"},
+		slips.NoEmptyMark:     {machinetest.LosesMark, "an ApplyAll without commands and a Sync, and gets"},
+	} {
+		t.Run(string(slip), func(t *testing.T) {
+			p := slips.Program(slip)
+			p.Seeds, p.Commands = 50, 24
+			f := machinetest.Find(t, p)
+			require.NotNil(t, f)
+			require.Equal(t, c.mistake, f.Mistake, f)
+			require.ErrorContains(t, f, c.words)
+		})
+	}
 }

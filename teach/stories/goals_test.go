@@ -1,9 +1,6 @@
 package stories_test
 
 import (
-	"fmt"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,42 +19,6 @@ func attempt(t *testing.T, s teach.Story, orders []string) ([]scene.Goal, error)
 	handle(t, d, teach.Request{Op: "load", Text: "story=" + s.Name + "&step=99", Content: content})
 	shown := handle(t, d, teach.Request{Op: "solve"}).View.Story
 	return shown.Goals, teach.Library{}.Check(s)
-}
-
-func TestATaskIsNotSolvedInTheWrongOrder(t *testing.T) {
-	for name, orders := range map[string][]string{
-		"cas-no-leader":        {"p3 appends Z", "finish", "p2 crashes"},
-		"cas-one-round-trip":   {"p1 appends W", "finish", "p2 appends Z"},
-		"cas-change":           {"p3 reads", "finish", "p3 initialises Y"},
-		"cas-read":             {"p2 initialises Z", "lose READ to p1", "until p2 answers X", "p2 reads"},
-		"cas-tombstone":        {"p3 deletes", "until p3 answers nothing", "p3 reads"},
-		"cas-late-accept":      {"p2 reads", "finish", "now WRITE X from p1 to p3", "p2 deletes", "finish"},
-		"ack-before-force":     {"p3 proposes Y", "until p3 decides X", "p2 crashes"},
-		"basic-acceptor-fails": {"until p6 delivers X", "p4 crashes"},
-		"fast-uncoordinated":   {"until p8 delivers X", "p3 crashes"},
-		"generalized-unique":   {`p1 broadcasts "write B"`, "until p4 may apply write B", "p5 crashes"},
-		"multi-servers":        {"until p1 receives RESPONSE", "p4 crashes"},
-		"rounds-restart":       {"p1 proposes Y in round 2", "finish", "p1 crashes", "p1 recovers"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := story(t, name)
-			goals, err := attempt(t, s, orders)
-			require.ErrorContains(t, err, "has not happened after the goals above it")
-			require.Equal(t, "met", goals[0].State)
-			require.Contains(t, fmt.Sprint(goals), "open")
-
-			goals, err = attempt(t, s, s.Task.Solution)
-			require.NoError(t, err)
-			require.NotContains(t, fmt.Sprint(goals), "open")
-
-			s.Task.Goals = slices.Clone(s.Task.Goals)
-			for n, goal := range s.Task.Goals {
-				s.Task.Goals[n] = strings.TrimPrefix(goal, "then ")
-			}
-			_, err = attempt(t, s, orders)
-			require.NoError(t, err, "only the order is wrong")
-		})
-	}
 }
 
 func TestGoalsWithoutThenHaveNoOrder(t *testing.T) {

@@ -1,0 +1,48 @@
+//go:build long
+
+package command
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
+)
+
+// A new flag of paxon bench fails here until it is refused, or has a value that changes the figures.
+func TestASimulationUsesOrRefusesEachFlag(t *testing.T) {
+	values := map[string]string{
+		"costs": saved(t, "hop: 1ms\n"), "processes": "21", "variant": "paxos", "fsync": "on", "tls": "true",
+		"window": "1", "consecutive": "true", "batch": "1", "at": "other", "size": "4096", "outstanding": "1",
+		"rate": "1000", "arrivals": "even", "bandwidth": "100Mbit", "rtt": saved(t, "a,b,1\n"),
+		"duration": "30ms", "warm-up": "20ms", "suspicion": "100ms",
+	}
+	elsewhere := []string{"simulated", "json", "curve", "plots", "width", "no-title"} // See the next tests.
+	figures := func(more ...string) string {
+		r := paxon(t, "", append(strings.Fields(simulatedLine), more...)...)
+		require.Zero(t, r.status, r.stderr)
+		assert.Empty(t, r.stderr, more)
+		_, figures, found := strings.Cut(r.stdout, `"messages":`)
+		require.True(t, found, r.stdout)
+		return figures
+	}
+	plain := figures()
+	require.Equal(t, plain, figures())
+	newBenchCommand(cli.Program{}).Flags().VisitAll(func(f *pflag.Flag) {
+		value, used := values[f.Name]
+		switch {
+		case used:
+			assert.NotEqual(t, plain, figures("--"+f.Name+"="+value), f.Name)
+		case !slices.Contains(elsewhere, f.Name):
+			value = map[bool]string{true: "1s", false: "1"}[f.Value.Type() == "duration"]
+			r := paxon(t, "", append(strings.Fields(simulatedLine), "--"+f.Name+"="+value)...)
+			assert.Equal(t, 2, r.status, f.Name)
+			assert.Contains(t, r.stderr, "--simulated and --"+f.Name+": expected one of them")
+		}
+	})
+}
