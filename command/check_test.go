@@ -1,8 +1,10 @@
 package command
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -73,5 +75,41 @@ func TestCheckNamesAllMistakes(t *testing.T) {
 		for _, mistake := range mistakes {
 			require.Contains(t, r.stderr, "paxon.yaml"+mistake)
 		}
+	}
+}
+
+func TestEachStepOfACheckNamesAllItsMistakes(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "paxon.yaml")
+	common := "cluster: demo\npeers: {1: 127.0.0.1:7101}\ndir: DIR\n"
+	dirs := map[string]string{"directory and disks": filepath.Dir(path)} // It has a foreign file.
+	const api, redis = "process: 1\napi: 127.0.0.1:7201\n", "process: 1\nredis: 127.0.0.1:6379\n"
+	keyAtLine := regexp.MustCompile(`paxon\.yaml:\d+: (\w+)`)
+	const files = "TLS: {cert: no.pem, key: no.key}\n"
+	for name, test := range map[string]struct{ command, keys, mistakes string }{
+		"names and peers": {"check", "process: 2\nvariant: none\n", "variant process"},
+		"files of a node": {"check", api + "api" + files + "apiTokenFile: no\n", "apiTLS apiTokenFile"},
+		"files of a store": {
+			"check", redis + "redis" + files + "requirepassFile: no\n", "redisTLS requirepassFile",
+		},
+		"directory and disks": {"check", api + "variant: summer\ndisks: [none]\n", "dir disks"},
+		"keys by the flag":    {"node --check", api + "one: 1\ntwo: 2\n", "one two"},
+		"open ports by the flag": {
+			"kv node --check", "process: 1\nredis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n", "redis metrics",
+		},
+		"nothing after a swallowed secret": {
+			"check", redis + "commandTimeout: 1s requirepass\nhunter: two\n", "commandTimeout",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := strings.Replace(common, "DIR", cmp.Or(dirs[name], t.TempDir()), 1) + test.keys
+			require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+			r := paxon(t, "", append(strings.Fields(test.command), "--config", path)...)
+			require.Equal(t, 2, r.status)
+			var named []string
+			for _, match := range keyAtLine.FindAllStringSubmatch(r.stderr, -1) {
+				named = append(named, match[1])
+			}
+			require.ElementsMatch(t, strings.Fields(test.mistakes), named, r.stderr)
+		})
 	}
 }
