@@ -3,6 +3,7 @@
 package backupcmd
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"io"
@@ -15,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/kv/host"
 	"paxon/node"
 )
 
@@ -38,6 +40,20 @@ func TestARestoreNamesTheLinesToChange(t *testing.T) {
 	require.ErrorAs(t, err, new(*cli.UsageError))
 	lines := "\n  %[1]s:1: cluster: change to %[2]s\n  %[1]s:4: joinAs: remove\n  %[1]s:3: peers: check"
 	require.ErrorContains(t, err, fmt.Sprintf(lines, config, name))
+}
+
+func TestTheRestoreOfAStoreNamesTheLinesToChange(t *testing.T) {
+	content, summary := piped(t, &Backup{Dir: stoppedStore(t, host.OrderedEngine)})
+	config := filepath.Join(t.TempDir(), "kv.yaml")
+	keys := "cluster: shop\nprocess: 1\npeers: {1: 127.0.0.1:7101}\nredis: 127.0.0.1:6379\n" +
+		"tls: {ca: ca.pem, cert: 1.pem, key: 1.key}\ndir: "
+	require.NoError(t, os.WriteFile(config, []byte(keys+t.TempDir()), 0o600))
+
+	streams := Streams{In: bytes.NewReader(content), Notes: io.Discard}
+	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, pipe, streams)
+
+	require.ErrorContains(t, err, config+":1: cluster: change to "+summary.Name("shop"))
+	require.ErrorContains(t, err, config+":5: tls: cert: name a certificate for the new name")
 }
 
 func TestRestoredFilesBelongToTheOwnerOfTheDirectory(t *testing.T) {
