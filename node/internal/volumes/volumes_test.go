@@ -55,6 +55,7 @@ func TestMissing(t *testing.T) {
 		"a link in fstab":   {"my disk/a", "/dev/sdb TOP/link ext4\n", system, true},
 		"mounted":           {"link/a", line, system + volume, false},
 		"mounted by a link": {"my disk", "/dev/sdb TOP/link ext4\n", system + volume, false},
+		"a hidden parent":   {"my disk", line, volume, false},
 		"on an inner mount": {"my disk/a/b", line, system + "2 1 8:2 / POINT/a rw\n", false},
 		"beside it":         {"my disk2", line, system, false},
 		"a comment":         {"my disk", "#" + line + "/swap none swap\n\nshort\n", system, false},
