@@ -17,7 +17,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest]
-        go: ["1.26", stable]
+        go: ["1.27", stable]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:

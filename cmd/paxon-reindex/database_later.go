@@ -11,7 +11,7 @@ import (
 
 func openDatabase(string) (storage.Database, error) {
 	const advice = "take the program of a release, or run in a clone: " +
-		"GOTOOLCHAIN=go1.27.3 go build ./cmd/paxon-reindex"
+		"GOTOOLCHAIN=go1.27.5 go build ./cmd/paxon-reindex"
 	return nil, fmt.Errorf("%s has built this program, and cannot compile Pebble's database: %s",
 		runtime.Version(), advice)
 }

@@ -1,6 +1,6 @@
 # From the root of the repository: docker build --file deploy/docker/Dockerfile --tag paxon .
 # paxon-reindex needs a Go before 1.28.
-FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+FROM --platform=$BUILDPLATFORM golang:1.27 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

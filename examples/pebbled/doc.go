@@ -15,5 +15,5 @@
 // Assumptions: the directory of the store lies outside that of the node.
 //
 // Pebble's database does not compile with Go 1.28 or later, so this package is empty there. A program that
-// uses it needs an earlier toolchain, as by GOTOOLCHAIN=go1.27.3.
+// uses it needs an earlier toolchain, as by GOTOOLCHAIN=go1.27.5.
 package pebbled

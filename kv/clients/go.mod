@@ -1,6 +1,6 @@
 module paxon/kv/clients
 
-go 1.26.0
+go 1.27.0
 
 replace paxon => ../..
 

@@ -17,7 +17,7 @@ func linking(t *testing.T, files map[string]string) string {
 	t.Helper()
 	dir, all := clone(t), tree{}
 	for name, text := range map[string]string{
-		"go.mod": "module small\n\ngo 1.26.0\n\nrequire example.com/other v1.2.3\n\n" +
+		"go.mod": "module small\n\ngo 1.27.0\n\nrequire example.com/other v1.2.3\n\n" +
 			"replace example.com/other => ./other\n",
 		"cmd/paxon/other_linux.go": "package main\n\nimport _ \"example.com/other/inner/used\"\n",
 		"other/go.mod":             "module example.com/other\n",

@@ -22,7 +22,7 @@ const small = `
 -- go.mod --
 module small
 
-go 1.26.0
+go 1.27.0
 -- cmd/paxon/main.go --
 package main
 
@@ -64,7 +64,7 @@ package inside
 -- nested/go.mod --
 module small/nested
 
-go 1.26.0
+go 1.27.0
 
 replace small => ..
 
@@ -221,7 +221,7 @@ func TestRelease(t *testing.T) {
 			"\"go get small.example/paxon/v2\".\n" +
 			`Run "go test -coverpkg=small.example/paxon/v2/... ` +
 			`small.example/paxon/v2/command". See /opt/small/command.`,
-		"nested/go.mod": "module small.example/paxon/v2/nested\n\ngo 1.26.0\n\n" +
+		"nested/go.mod": "module small.example/paxon/v2/nested\n\ngo 1.27.0\n\n" +
 			"replace small.example/paxon/v2 => ..\n\nrequire small.example/paxon/v2 v2.0.0\n",
 		"nested/nested.go": `const template = "import \"small.example/paxon/v2/command\""
 

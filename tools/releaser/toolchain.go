@@ -14,7 +14,7 @@ const (
 	migration = "paxon-reindex"
 	tooNew    = "go1.28"
 	// earlierGo builds it if the user's Go cannot.
-	earlierGo = "go1.27.3"
+	earlierGo = "go1.27.5"
 )
 
 // toolchain is one Go. The builds run without the user's settings, and cannot fetch a Go. So they call the

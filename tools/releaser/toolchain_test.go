@@ -39,7 +39,7 @@ exit 1`, calls, selected.root))
 func TestOnlyALaterGoLeavesTheMigrationToAnother(t *testing.T) {
 	install(t, `echo "/$GOTOOLCHAIN"; echo "$GOTOOLCHAIN"`)
 	for selected, migrating := range map[string]string{
-		"go1.26.8": "go1.26.8", "go1.27.9": "go1.27.9", "go1.28rc1": earlierGo, "go1.29.0": earlierGo,
+		"go1.27.0": "go1.27.0", "go1.27.9": "go1.27.9", "go1.28rc1": earlierGo, "go1.29.0": earlierGo,
 	} {
 		t.Setenv("GOTOOLCHAIN", selected)
 		all, err := findToolchains(t.Context(), t.TempDir())

@@ -11,6 +11,6 @@ import (
 )
 
 func openPebble(context.Context, bench.Setup) (Store, error) {
-	return nil, fmt.Errorf("%s cannot compile Pebble's database for this row: set GOTOOLCHAIN=go1.27.3",
+	return nil, fmt.Errorf("%s cannot compile Pebble's database for this row: set GOTOOLCHAIN=go1.27.5",
 		runtime.Version())
 }

@@ -182,7 +182,7 @@ func TestMemberListHasTheURLsForClients(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, list.Header.ClusterId, s.Header.ClusterId)
 		require.EqualValues(t, 2, s.Header.MemberId)
-		require.Equal(t, "3.7.3", s.Version)
+		require.Equal(t, "3.7.5", s.Version)
 		require.False(t, s.IsLearner)
 	})
 }

@@ -93,7 +93,7 @@ func TestWrongAnswers(t *testing.T) {
 		`{"step":1} done`:                   "standard output",
 		`{"step":1,"sends":[]}`:             `unknown field "sends"`,
 		`{"sends":[],"step":1}`:             `unknown field "sends"`,
-		`{"step":1,"deliver":[7]}`:          `(number) in "deliver`, // Go 1.27 adds the index.
+		`{"step":1,"deliver":[7]}`:          `(number) in "deliver.0"`,
 		`{"step":1,"send":[{"to":1}]}`:      "expected a JSON object",
 		`{"step":1,"send":[{"to":0}]}`:      "expected 1 to 3",
 		`{"step":1,"timers":[{"after":1}]}`: "without a name",
