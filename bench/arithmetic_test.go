@@ -40,7 +40,7 @@ func TestEqualCountsAreATie(t *testing.T) {
 	point := func(variant string, messages int64, elapsed float64) Point {
 		r := Repetition{Messages: messages, Elapsed: elapsed, P50: 0.2}
 		r.PerSecond = float64(messages) / elapsed
-		return Point{Setting: Setting{Variant: variant}, Repetitions: []Repetition{r, r, r, r, r, r}}
+		return Point{Variant: variant, Repetitions: []Repetition{r, r, r, r, r, r}}
 	}
 	summary := func(other Point) string {
 		return Report{Points: []Point{point("multi", 960, 3.001), other}}.summary()

@@ -140,7 +140,7 @@ func conditionsOf(c Config) Conditions {
 	return Conditions{
 		Host:   Survey(c.Dir),
 		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat, Busy: c.Busy,
-		Messages: c.Messages, Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
+		Messages: c.Messages, LoadAverage: firstNumber(read("/proc/loadavg")),
 		Flags: c.flags(), Suspicion: c.Suspicion.Seconds(),
 	}
 }

@@ -127,7 +127,7 @@ func TestSharedDisksNeedASharedDirectory(t *testing.T) {
 }
 
 func TestAHostThatStaysAwayEndsTheRun(t *testing.T) {
-	r := run{Config: Config{KeepGoing: true}}
+	r := run{KeepGoing: true}
 	r.now.Others = &Others{Machines: map[string]Host{"alpha": {}, "beta": {}}}
 	f := Failure{Err: &StallError{"a leader", stallTime}}
 	require.NoError(t, r.fail(t.Context(), f))

@@ -133,9 +133,7 @@ type teller struct {
 
 func newTeller() *teller {
 	return &teller{
-		story: story{
-			processes: map[process.ID]bool{}, roles: map[process.ID]string{}, disks: map[int]bool{},
-		},
+		processes: map[process.ID]bool{}, roles: map[process.ID]string{}, disks: map[int]bool{},
 		sent:   map[uint64]*message{},
 		down:   map[process.ID]*phase{},
 		leads:  map[process.ID]*phase{},

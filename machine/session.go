@@ -82,7 +82,7 @@ func (h *host) Resume(ticket []byte) (*Session, error) {
 //
 // The session goes on to its next ticket after a result, ErrResultGone or ErrTicketUsed.
 func (s *Session) Do(ctx context.Context, command []byte) (Result, error) {
-	r, err := s.host.insist(ctx, entry{Entry: state.Entry{Ticket: s.next, Command: command}, grant: s.grant})
+	r, err := s.host.insist(ctx, entry{Ticket: s.next, Command: command, grant: s.grant})
 	if err == nil || errors.Is(err, ErrResultGone) || errors.Is(err, ErrTicketUsed) {
 		s.next.Sequence++
 		return r, err

@@ -47,7 +47,7 @@ type refiled struct {
 
 func newRefiled(t *testing.T, file fileEdit) *refiled {
 	t.Helper()
-	c := &refiled{keyed: keyed{t: t, at: map[process.ID]*node.Registers{}, dir: "first"}, file: file}
+	c := &refiled{t: t, at: map[process.ID]*node.Registers{}, dir: "first", file: file}
 	open := func(of node.RegistersConfig) (_ *node.Registers, err error) {
 		of.Dir = c.dir
 		c.file(&of)

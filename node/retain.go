@@ -53,8 +53,8 @@ const (
 
 func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger) retention {
 	return retention{
-		sizes: sizes{step: min(cmp.Or(keep, absent, heldWorth), cmp.Or(absent, keep, heldWorth)) / precision},
-		keep:  keep, absent: min(absent, math.MaxInt64-keep), log: log,
+		step: min(cmp.Or(keep, absent, heldWorth), cmp.Or(absent, keep, heldWorth)) / precision,
+		keep: keep, absent: min(absent, math.MaxInt64-keep), log: log,
 		lag: register.Instance(cmp.Or(o.Omega.Lag, o.Limits.Window)),
 	}
 }

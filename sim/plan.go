@@ -47,10 +47,8 @@ type plan struct {
 func planFor(v seasons.Variant) *plan {
 	p := &plan{
 		name: v.Name, parts: &v, roles: v.Roles,
-		tolerance: tolerance{
-			recovers: v.Recovers, stable: v.Storage == seasons.Stable, crashes: v.Crashes,
-			byNumber: v.Enough == nil && v.Roles == nil, progresses: v.Progresses, fits: v.Fits,
-		},
+		recovers: v.Recovers, stable: v.Storage == seasons.Stable, crashes: v.Crashes,
+		byNumber: v.Enough == nil && v.Roles == nil, progresses: v.Progresses, fits: v.Fits,
 		trust: honest{}, medium: copies{}, membership: plainMembers{}, stride: v.Stride,
 		failsOver: v.Liars == nil,
 		quorums:   v.Enough, judged: v.Properties, preordered: v.Preordered,

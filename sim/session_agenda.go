@@ -134,10 +134,11 @@ type agenda struct {
 
 func (a *agenda) add(e *event) {
 	a.ids++
-	it := &item{slot: e.key.slot, Coming: Coming{
-		Target: Target{From: e.from, To: e.to}, ID: a.ids, Source: OfSchedule,
+	it := &item{
+		slot: e.key.slot,
+		From: e.from, To: e.to, ID: a.ids, Source: OfSchedule,
 		Since: a.world.now, At: e.key.at, Cause: a.event, values: a.world.values,
-	}}
+	}
 	if e.kind == arrival {
 		it.Source, it.Name, it.Message, it.body = OfLink, a.names.of(e.packet), e.id, e.packet.Body
 		a.sentTo = e.to

@@ -32,7 +32,7 @@ func TestHunt(t *testing.T) {
 		f, err := flawed.ByName(c.flaw)
 		require.NoError(t, err)
 		h := sim.Hunt{
-			Subject: sim.Subject{Variant: f.Variant},
+			Variant: f.Variant,
 			From:    sim.NewSchedule(f.Variant, c.level, 3), Runs: 4000,
 		}
 		if c.property != sim.ConsensusAgreement {
@@ -54,7 +54,7 @@ func TestHunt(t *testing.T) {
 	}
 	v := seasons.Paxos()
 	_, ok := sim.Hunt{
-		Subject: sim.Subject{Variant: v}, From: sim.NewSchedule(v, sim.LevelAll, 3),
+		Variant: v, From: sim.NewSchedule(v, sim.LevelAll, 3),
 		Runs: 500,
 	}.Find()
 	require.False(t, ok)

@@ -74,7 +74,7 @@ func TestHuntFindsAMinority(t *testing.T) {
 	f, err := flawed.ByName("minority")
 	require.NoError(t, err)
 	found, ok := sim.Hunt{
-		Subject: sim.Subject{Variant: f.Variant},
+		Variant: f.Variant,
 		From:    sim.NewSchedule(f.Variant, sim.LevelAll, 3), Runs: 4000,
 	}.Find()
 	require.True(t, ok)

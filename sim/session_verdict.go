@@ -128,7 +128,7 @@ func (s *Session) Properties() []Property {
 	owed := s.unpaid()
 	var all []Property
 	for _, name := range slices.Concat(always, eventually, []string{NoPanic, NoLoop}) {
-		p := Property{Violation: Violation{Property: name}, Standing: Holds}
+		p := Property{Property: name, Standing: Holds}
 		n := slices.IndexFunc(owed, func(v Violation) bool { return v.Property == name })
 		switch fallen := s.verdict.find(name); {
 		case fallen != nil:

@@ -66,7 +66,7 @@ func (r *Run) chart() *chart {
 		r.drawn = &chart{
 			run: r, columns: []column{{}}, of: []int{0}, loud: []bool{false},
 			known: map[string]bool{}, forged: map[uint64]bool{}, free: map[[2]int]float64{},
-			ledger: newLedger(), depths: depths{depth: []int{0}, origin: []int{0}, reached: map[int]int{}},
+			ledger: newLedger(), depth: []int{0}, origin: []int{0}, reached: map[int]int{},
 		}
 		r.drawn.learnRounds()
 	}

@@ -197,7 +197,7 @@ func (t *TOB) followOwnPace(c *ownChase, p omega.Progress) {
 	leads := t.leader == t.self
 	ledSinceGoal := leads && c.led
 	if t.hasAll(told) || ledSinceGoal && t.hasAll(c.goal) {
-		*c = ownChase{chase: chase{pace: Abreast, goal: t.next}, told: told, had: t.next, led: leads}
+		*c = ownChase{pace: Abreast, goal: t.next, told: told, had: t.next, led: leads}
 		return
 	}
 	fed := t.fed()

@@ -36,7 +36,7 @@ type offering struct {
 
 func newOffering(parts *Parts) *offering {
 	awaits := func(l register.Instance) bool { return parts.Offers.Awaits(l) }
-	return &offering{Leading: Leading{Awaits: awaits}, parts: parts}
+	return &offering{Awaits: awaits, parts: parts}
 }
 
 // Turn offers the messages that wait, if it can. Otherwise they take the classic way.

@@ -73,9 +73,9 @@ func (s Style) lay(p Picture) (layout, error) {
 	l.legend = flow(entries, l.small, inner)
 
 	// The places of marks depend on the width alone.
-	data := chart.DataCanvas(draw.Canvas{Rectangle: vg.Rectangle{
+	data := chart.DataCanvas(draw.Canvas{
 		Min: vg.Point{X: margin + l.y.height() + beside}, Max: vg.Point{X: l.width - margin, Y: l.width},
-	}})
+	})
 	x, _ := chart.Transforms(&data)
 	l.flags = flags(p.Marks, x, l.width-margin, l.small)
 

@@ -83,9 +83,10 @@ func (l legend) draw(c draw.Canvas) {
 	for _, row := range l.rows {
 		for _, e := range row.entries {
 			x := c.Min.X + e.x
-			box := draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{
-				Min: vg.Point{X: x, Y: top - legrow + 2}, Max: vg.Point{X: x + thumb, Y: top - 2},
-			}}
+			box := draw.Canvas{
+				Canvas: c.Canvas,
+				Min:    vg.Point{X: x, Y: top - legrow + 2}, Max: vg.Point{X: x + thumb, Y: top - 2},
+			}
 			for _, t := range e.thumbs {
 				t.Thumbnail(&box)
 			}

@@ -127,9 +127,10 @@ func (l sheetLayout) draw(c draw.Canvas) {
 		name := paragraph{style, wrap(row.Name, style, namesWidth-between)}
 		name.draw(c, vg.Point{X: c.Min.X, Y: y - (panelHeight-name.height())/2})
 		for i := range row.Panels {
-			l.drawPanel(draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{
-				Min: vg.Point{X: left(i), Y: y - panelHeight}, Max: vg.Point{X: left(i) + l.panel, Y: y},
-			}}, row, i)
+			l.drawPanel(draw.Canvas{
+				Canvas: c.Canvas,
+				Min:    vg.Point{X: left(i), Y: y - panelHeight}, Max: vg.Point{X: left(i) + l.panel, Y: y},
+			}, row, i)
 		}
 		y -= panelHeight + rowApart
 	}

@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 
 // Package bench checks that the reader of each process gets every message once, and in the same order.
 func TestAPIOnProcesses(t *testing.T) {
-	r := &runner{Config: Config{Size: 16, Times: Times{Duration: 30 * time.Millisecond}, Dir: t.TempDir()}}
+	r := &runner{Size: 16, Times: Times{Duration: 30 * time.Millisecond}, Dir: t.TempDir()}
 	for _, route := range []route{streamRoute, broadcastRoute} {
 		config := r.benchOf(clusterRow{processes: 3}, bench.AtLeader, 8)
 		config.Settings[0].System = route.Name()

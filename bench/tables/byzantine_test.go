@@ -12,7 +12,7 @@ import (
 )
 
 func byzantineRunner() *runner {
-	return &runner{Config: Config{Repeat: 2, Size: 16, Times: Times{Duration: time.Second}}}
+	return &runner{Repeat: 2, Size: 16, Times: Times{Duration: time.Second}}
 }
 
 // TestByzantine checks the ratios on clusters with fixed speeds, and that package bench takes each setting.

@@ -20,7 +20,7 @@ func (s fixedSpeeds) Load(_ context.Context, l Load) (Speed, error) {
 
 // TestEngines checks the ratios. One client cannot be at all members, so that row is left out.
 func TestEngines(t *testing.T) {
-	r := &runner{Config: Config{Repeat: 2, Clients: []int{1}, Keys: 10, Size: 1}}
+	r := &runner{Repeat: 2, Clients: []int{1}, Keys: 10, Size: 1}
 	both := []*rival{
 		{store: fixedSpeeds{speeds: map[string]float64{"set": 100, "get": 200, "mset": 20}}},
 		{store: fixedSpeeds{speeds: map[string]float64{"set": 200, "get": 300, "mset": 120}}},

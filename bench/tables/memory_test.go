@@ -11,7 +11,7 @@ import (
 )
 
 func TestMemoryTable(t *testing.T) {
-	r := &runner{Config: Config{Size: 64, Repeat: 2, Dir: t.TempDir()}}
+	r := &runner{Size: 64, Repeat: 2, Dir: t.TempDir()}
 	out, err := r.memory(t.Context(), func(context.Context, local.Config) (local.Result, error) {
 		return local.Result{
 			One:  local.Load{P50: 1500 * time.Nanosecond, P99: 3 * time.Microsecond, PerSecond: 7e5},

@@ -109,7 +109,7 @@ func seasonScores(t Table) *plot.Scores {
 		"Throughput", "One decision (less is better)", "A client's longest wait (less is better)",
 	}
 	for i, name := range t.Columns {
-		c := plot.ScoreColumn{Bars: plot.Bars{Name: name}, Group: groups[(i+2)/3]}
+		c := plot.ScoreColumn{Name: name, Group: groups[(i+2)/3]}
 		for _, row := range t.Rows {
 			cell := row.Cells[i]
 			if cell.Note != "" {

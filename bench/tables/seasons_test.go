@@ -16,10 +16,10 @@ import (
 )
 
 func TestSeasons(t *testing.T) {
-	r := runner{Config: Config{
+	r := runner{
 		Variants: []string{"spring+fall", "crash-stop"}, Size: 16, Repeat: 1,
 		Times: Times{Duration: time.Second},
-	}}
+	}
 	measure := func(_ context.Context, c bench.Config, _ string) (bench.Repetition, error) {
 		s := c.Settings[0]
 		if s.Variant == "paxos" && s.Fault == bench.CrashLoop {

@@ -191,8 +191,10 @@ func TestACommandKeepsItsTicketInTheNextEra(t *testing.T) {
 				commands = append(commands, string(command))
 				endEra()
 			}
-			reply := journal.Reply{Ticket: "the first"}
-			reply.Outcome = journals.Unknown
+			reply := journal.Reply{
+				Ticket:  "the first",
+				Outcome: journals.Unknown,
+			}
 			_ = json.NewEncoder(w).Encode(reply)
 		})
 	}

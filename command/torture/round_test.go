@@ -322,7 +322,7 @@ func TestMayCrash(t *testing.T) {
 	} {
 		v, err := catalog.ByName(c.variant)
 		require.NoError(t, err)
-		r := &round{Config: Config{Variant: v, Processes: c.processes}}
+		r := &round{Variant: v, Processes: c.processes}
 		crashed := 0
 		for id := range process.ID(c.processes) {
 			if r.mayCrash(id + 1) {
@@ -341,7 +341,7 @@ func TestMayCrashByQuorums(t *testing.T) {
 	v, err := seasons.Compose(season)
 	require.NoError(t, err)
 	v.Recovers, v.Storage = false, seasons.None
-	r := &round{Config: Config{Variant: v, Processes: 4}}
+	r := &round{Variant: v, Processes: 4}
 	require.False(t, r.mayCrash(1), "the others have too few votes")
 	require.True(t, r.mayCrash(2))
 	require.True(t, r.mayCrash(3), "half of the processes have enough votes")

@@ -114,10 +114,8 @@ func (r *replica) retrieve(h seasons.Host, net process.Net[message]) {
 		clock: h.Clock, interval: h.Options.Retransmit.Interval, patience: leastPatience,
 		out: process.Outbox[message]{Net: net}, disk: process.DiskOf[record](h.Store, 0),
 		commands: map[id]*command{}, heads: make([]head, n),
-		forgetting: forgetting{
-			bases: process.DiskOf[base](h.Store, 1), base: base{progress{Done: make(prefix, n)}, 1},
-			others: map[process.ID]prefix{}, sequences: map[tob.Client]uint64{}, checkpoint: 1,
-		},
+		bases: process.DiskOf[base](h.Store, 1), base: base{progress{Done: make(prefix, n)}, 1},
+		others: map[process.ID]prefix{}, sequences: map[tob.Client]uint64{}, checkpoint: 1,
 	}
 	r.bases.Stored(func(_ uint64, b base) bool {
 		r.base = b

@@ -48,7 +48,7 @@ func newScript(n int, mistakes ...mistake) *script {
 			conflict: func(_, _ register.Value) bool { return true },
 			out:      process.Outbox[message]{Net: w}, disk: w, commands: map[id]*command{},
 			known: make(prefix, n), heads: make([]head, n), executed: none,
-			forgetting: forgetting{base: base{Executed: none}},
+			base: base{Executed: none},
 		}
 		for _, m := range mistakes {
 			m(s.replicas[p])

@@ -83,7 +83,7 @@ type replica struct {
 // at is nil for a command that all processes have executed, and this one has forgotten.
 func (r *replica) at(c id) *command {
 	if r.commands[c] == nil && !r.base.Executed.Done.has(c) {
-		r.commands[c] = &command{record: record{ID: c}}
+		r.commands[c] = &command{ID: c}
 		r.known[c.Owner-1] = max(r.known[c.Owner-1], c.Index)
 	}
 	return r.commands[c]

@@ -15,8 +15,10 @@ func TestMemoryIsLinear(t *testing.T) {
 	allocated := func(reads int64) uint64 {
 		var h History
 		for now := range reads {
-			o := Operation{Kind: Read, Call: now, Return: now + 3}
-			o.Outcome = Done
+			o := Operation{
+				Kind: Read, Call: now, Return: now + 3,
+				Outcome: Done,
+			}
 			h.Operations = append(h.Operations, o)
 		}
 		var before, after runtime.MemStats

@@ -21,7 +21,7 @@ func coordinators() []Entry {
 func coordinated(name, broken string, mistake coordinator.Mistake, processes int) Entry {
 	v := coordinator.Variant(mistake)
 	return Entry{
-		Flaw: conformance.Flaw{Name: name, Broken: broken, Properties: []string{sim.ConsensusAgreement}},
+		Name: name, Broken: broken, Properties: []string{sim.ConsensusAgreement},
 		Part: Consensus, assumptions: registertest.Assumptions(v, processes, 0),
 		suite: func(a conformance.Assumptions) error { return consensustest.Check(consensustest.Of(v), a) },
 	}

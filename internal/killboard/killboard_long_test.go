@@ -41,7 +41,7 @@ func die(t *testing.T, part, only string) {
 	t.Run(path.Join(part, only), func(t *testing.T) {
 		t.Parallel()
 		board, err := killboard.Run(t.Context(), killboard.Config{
-			Budget: killboard.Budget{Schedules: 100}, Part: part, Only: only, First: true, Workers: 1,
+			Schedules: 100, Part: part, Only: only, First: true, Workers: 1,
 		})
 		require.NoError(t, err)
 		require.NotEmpty(t, board.Rows)
@@ -65,7 +65,7 @@ func TestByzantine(t *testing.T) {
 		"unforced": killboard.Explore, "any-certificate": conformance.Script, "view-by-one": killboard.Sim,
 	} {
 		board, err := killboard.Run(t.Context(), killboard.Config{
-			Budget: killboard.Budget{Seeds: 10}, Only: killboard.Byzantine + "/" + name,
+			Seeds: 10, Only: killboard.Byzantine + "/" + name,
 		})
 		require.NoError(t, err)
 		require.Contains(t, board.Rows[0].Killers(), checker, name)

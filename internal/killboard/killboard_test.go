@@ -35,7 +35,7 @@ func TestRareFlaws(t *testing.T) {
 // A checker without a chance kills nothing, and says so.
 func TestSurvivors(t *testing.T) {
 	board, err := killboard.Run(t.Context(), killboard.Config{
-		Budget: killboard.Budget{Seeds: 1, Schedules: 1}, Only: "register/one-dirty",
+		Seeds: 1, Schedules: 1, Only: "register/one-dirty",
 	})
 	require.NoError(t, err)
 	require.Len(t, board.Survivors(), 1)
@@ -47,7 +47,7 @@ func TestSurvivors(t *testing.T) {
 
 func TestVerdicts(t *testing.T) {
 	board, err := killboard.Run(t.Context(), killboard.Config{
-		Budget: killboard.Budget{Seeds: 60, Schedules: 20}, Only: "forgotten-promise",
+		Seeds: 60, Schedules: 20, Only: "forgotten-promise",
 	})
 	require.NoError(t, err)
 	require.Len(t, board.Rows, 1)
@@ -73,7 +73,7 @@ func TestVerdicts(t *testing.T) {
 // A composition is searched as well.
 func TestExplore(t *testing.T) {
 	board, err := killboard.Run(t.Context(), killboard.Config{
-		Budget: killboard.Budget{Seeds: 1}, Only: "composition/minority",
+		Seeds: 1, Only: "composition/minority",
 	})
 	require.NoError(t, err)
 	v := board.Rows[0].Of(killboard.Explore)

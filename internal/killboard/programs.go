@@ -64,11 +64,9 @@ func simulated[M state.Machine](flaw conformance.Flaw, p machinetest.Program[M])
 // inBulk is an entry for machinetest.CheckMachine. Its slip shows for two commands of some hundred.
 func inBulk(s slips.Slip, broken string) Entry {
 	return Entry{
-		Flaw: conformance.Flaw{
-			Name: string(s), Broken: broken + ", which has rows only for two of 311 commands",
-			Properties: []string{rig.Imaged},
-		},
-		Part: Machine, assumptions: conformance.Assumptions{Layers: []string{conformance.Script}},
+		Name: string(s), Broken: broken + ", which has rows only for two of 311 commands",
+		Properties: []string{rig.Imaged},
+		Part:       Machine, assumptions: conformance.Assumptions{Layers: []string{conformance.Script}},
 		suite: func(conformance.Assumptions) error {
 			if err := slips.CheckList(s, slips.List(0, 300)); err != nil {
 				return &conformance.Failure{

@@ -41,7 +41,7 @@ func TestNamesOfVariables(t *testing.T) {
 }
 
 func TestVariablesOverrideKeys(t *testing.T) {
-	s := server{sample: sample{Name: "file", ID: 3, Peers: map[uint8]string{9: "z:1"}, Paths: []string{"z"}}}
+	s := server{Name: "file", ID: 3, Peers: map[uint8]string{9: "z:1"}, Paths: []string{"z"}}
 	given, ignored, err := override(&s,
 		"P_NAME=0123 #: a\n", "P_ID=", "P_KEEP_BYTES=1GiB", "P_FSYNC=off", "P_PATHS=a, b",
 		"P_PEERS=1=a:1, 2=[::1]:2,1=a:1,", "P_RANGE=[3, 4]", "P_API_TLS_CERT=c.pem", "P_LIMITS_IDLE=1.5s",
@@ -50,10 +50,8 @@ func TestVariablesOverrideKeys(t *testing.T) {
 		"P_TLS_SERVICE_PORT_API=1", "P_PEERS_PORT_7101_TCP_ADDR=10.0.0.1")
 	require.NoError(t, err)
 	assert.Equal(t, server{
-		sample: sample{
-			Name: "0123 #: a", ID: 3, Size: 1 << 30, Fsync: new(false), Paths: []string{"a", "b"},
-			Peers: map[uint8]string{1: "a:1", 2: "[::1]:2"}, Range: pair{3, 4},
-		},
+		Name: "0123 #: a", ID: 3, Size: 1 << 30, Fsync: new(false), Paths: []string{"a", "b"},
+		Peers: map[uint8]string{1: "a:1", 2: "[::1]:2"}, Range: pair{3, 4},
 		APITLS: files{"c.pem"}, Limits: limits{Idle: 1500 * time.Millisecond},
 		Password: " '$x, ~ ", Tokens: []string{"t1", "t2", "t3"},
 	}, s)
@@ -89,8 +87,8 @@ func TestMistakesInVariables(t *testing.T) {
 }
 
 func TestChanged(t *testing.T) {
-	a := server{sample: sample{Peers: map[uint8]string{1: "a"}, Internal: "a"}, Password: "a"}
-	b := server{sample: sample{Peers: map[uint8]string{1: "b"}}, Password: "b", Limits: limits{Window: 1}}
+	a := server{Peers: map[uint8]string{1: "a"}, Internal: "a", Password: "a"}
+	b := server{Peers: map[uint8]string{1: "b"}, Password: "b", Limits: limits{Window: 1}}
 	assert.Equal(t, []string{"peers", "limits: window", "password"}, Changed(a, b))
 	assert.Empty(t, Changed(a, a))
 }

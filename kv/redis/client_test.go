@@ -151,8 +151,8 @@ func TestScan(t *testing.T) {
 	require.NoError(t, err)
 	got := map[string]bool{}
 	all := c.Scan(t.Context(), 0, "key*", 100).Iterator()
-	for all.Next(t.Context()) {
-		got[all.Val()] = true
+	for key := range all.Vals(t.Context()) {
+		got[key] = true
 	}
 	require.NoError(t, all.Err())
 	assert.Equal(t, want, got)

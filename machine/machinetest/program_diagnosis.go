@@ -134,7 +134,7 @@ func (r *reference) applyLater(times int) (f *finding) {
 // restoreLater repeats the last Restores of a run, years after their images.
 func (r *reference) restoreLater(transfers []transfer) *finding {
 	for _, t := range slices.Backward(transfers[max(0, len(transfers)-mostWaits):]) {
-		plain := transfer{image: image{captured: t.captured, written: t.captured}}
+		plain := transfer{captured: t.captured, written: t.captured}
 		if f := r.transfer(plain, true); f != nil {
 			return blame(f, ReadsClock, "A machine restores an image from %s at a later time, and",
 				r.after(t.captured))
@@ -146,7 +146,7 @@ func (r *reference) restoreLater(transfers []transfer) *finding {
 // restoreAgain repeats each Restore of a run within the new version, with one of its circumstances at a time.
 func (r *reference) restoreAgain(transfers []transfer, times int) *finding {
 	for _, t := range slices.Backward(transfers) {
-		plain := transfer{image: image{captured: t.captured, written: t.captured}}
+		plain := transfer{captured: t.captured, written: t.captured}
 		late, used, of := plain, plain, "an image from "+r.after(t.captured)
 		late.written, used.used = max(t.written, t.captured), t.used
 		for range max(1, times/len(transfers)) {

@@ -87,7 +87,7 @@ func (m *shop) Restore(r io.Reader) error {
 // shopping is the program of a shop. Its callers sell only what they see.
 func shopping(flaw machinetest.Mistake) machinetest.Program[*shop] {
 	return machinetest.Program[*shop]{
-		New: func() *shop { return &shop{stock: stock{Items: map[string]int{}}, flaw: flaw} },
+		New: func() *shop { return &shop{Items: map[string]int{}, flaw: flaw} },
 		Command: func(r *rand.Rand, m *shop) []byte {
 			switch item := string(rune('a' + r.IntN(3))); {
 			case r.IntN(4) == 0:
@@ -115,4 +115,4 @@ func inStock(m *shop) error {
 	return nil
 }
 
-func oldShop() machine.Machine { return &shop{stock: stock{Items: map[string]int{}}, old: true} }
+func oldShop() machine.Machine { return &shop{Items: map[string]int{}, old: true} }

@@ -16,7 +16,7 @@ import (
 // The status has the reason why a peer was refused, on both sides.
 func TestStatusSaysWhyPeersAreRefused(t *testing.T) {
 	s := statusOf(node.Status{
-		Peers: []node.Peer{{ID: 2, PeerStats: link.PeerStats{Problem: "refused by p2"}}},
+		Peers: []node.Peer{{ID: 2, Problem: "refused by p2"}},
 		Links: link.Stats{Refused: 1, Refusal: "p2 has other members"},
 	})
 	require.Equal(t, "refused by p2", s.Peers[0].Problem)

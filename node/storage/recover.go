@@ -34,7 +34,7 @@ func recoverLog(
 	fs vfs.FS, dir string, known watermark, reading func(segments, of int),
 ) (recovered, error) {
 	r := recovery{
-		fs: fs, dir: dir, known: known, recovered: recovered{live: newLiveIndex(), first: 1},
+		fs: fs, dir: dir, known: known, live: newLiveIndex(), first: 1,
 	}
 	names, err := fs.List(dir)
 	if err != nil {

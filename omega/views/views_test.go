@@ -37,9 +37,10 @@ func newEnd() *end {
 
 func (e *end) start() {
 	e.net, e.clock = fake.NewNet[omega.Heartbeat](3, 4), &fake.Clock{}
-	e.Detector = views.New(e.net, e.clock, e.disk, e, views.Config{Join: 2, Enter: 3, Config: omega.Config{
+	e.Detector = views.New(e.net, e.clock, e.disk, e, views.Config{
+		Join: 2, Enter: 3,
 		Interval: interval, Timeout: 3 * interval, Increase: interval, MaxTimeout: 5 * interval,
-	}}, omega.Hooks{Progress: func() omega.Progress { return omega.Progress{Next: e.next} }})
+	}, omega.Hooks{Progress: func() omega.Progress { return omega.Progress{Next: e.next} }})
 	e.Start()
 }
 

@@ -54,7 +54,7 @@ func (r *ring) pass(t taken) {
 func (r *ring) resume(newest uint64) {
 	r.next = newest
 	var from uint64
-	for _, t := range append(slices.Clip(r.taken), taken{extent: extent{offset: r.size}}) {
+	for _, t := range append(slices.Clip(r.taken), taken{offset: r.size}) {
 		if t.offset-from >= r.size/2 {
 			r.next = from
 		}

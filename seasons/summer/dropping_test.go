@@ -75,7 +75,7 @@ func (e *edited) Subscribe(changed func())   { e.changed = changed }
 
 // Blocks of the founders go without a fence.
 func TestTheDisksHearWhetherTheProcessesAreTheFounders(t *testing.T) {
-	disks, c := &sharer{}, &edited{Configuration: tob.Configuration{Members: []process.ID{1}}}
+	disks, c := &sharer{}, &edited{Members: []process.ID{1}}
 	NewRegisters(1, disks, register.Config{}).Follow(c)
 	for epoch := range uint64(2) {
 		c.Epoch = epoch

@@ -65,7 +65,7 @@ const (
 // Count runs a composition in a stable period, and counts. The error says what made that
 // impossible: no leader, a property that is violated, or messages that do not all cost the same.
 func Count(c Config) (Costs, error) {
-	steps, forces := counter{}, counter{prompt: prompt{shift: step - force}}
+	steps, forces := counter{}, counter{shift: step - force}
 	if err := cmp.Or(observe(c, &steps), observe(c, &forces)); err != nil {
 		return Costs{}, err
 	}

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
-
-	"paxon/teach"
 )
 
 // ProjectName names the term project in commands, as a number names another lab.
@@ -13,9 +11,9 @@ const ProjectName = "log"
 
 // Project is the term project. It has no number, and is not among All.
 func Project() Lab {
-	return Lab{Lab: teach.Lab{
+	return Lab{
 		Title: "A replicated log", Text: "Write a whole log in any language, as a term project.", Hours: 30,
-	}}
+	}
 }
 
 // IsProject says whether the lab is the term project.

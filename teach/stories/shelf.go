@@ -41,7 +41,7 @@ func shelves() (all []shelved) {
 			region = rest
 		case "##":
 			title, text, _ := strings.Cut(rest, " | ")
-			all = append(all, shelved{Group: teach.Group{Title: title, Text: text, Region: region}})
+			all = append(all, shelved{Title: title, Text: text, Region: region})
 		default:
 			all[len(all)-1].names = append(all[len(all)-1].names, mark)
 		}

@@ -38,7 +38,7 @@ func TestLedger(t *testing.T) {
 		payload := fmt.Append(nil, "line ", i)
 		given.add(payload)
 		right[i] = client.Delivery{
-			Broadcast: tob.Broadcast{Client: name, Sequence: uint64(i + 1), Payload: payload},
+			Client: name, Sequence: uint64(i + 1), Payload: payload,
 		}
 	}
 	altered, foreign := right[2], right[2]

@@ -11,7 +11,7 @@ import (
 )
 
 func TestCheckWarnsOfMemory(t *testing.T) {
-	o := Options{CheckOptions: CheckOptions{Check: true}}
+	o := Options{Check: true}
 	var out strings.Builder
 	chart := figures.Chart{Scale: figures.Machine, Host: bench.Host{FileSystem: "tmpfs"}}
 	require.NoError(t, o.conclude([]figures.Chart{chart}, &out))

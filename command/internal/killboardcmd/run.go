@@ -66,7 +66,7 @@ func (o Options) board(ctx context.Context, notes io.Writer) (killboard.Board, e
 		progressbar.OptionThrottle(100*time.Millisecond))
 	defer bar.Clear()
 	return killboard.Run(ctx, killboard.Config{
-		Budget: killboard.Budget{Seeds: o.Budget}, Part: o.Part, Only: o.Only,
+		Seeds: o.Budget, Part: o.Part, Only: o.Only,
 		Workers: runtime.GOMAXPROCS(0),
 		Progress: func(done, all int) {
 			bar.SetAll(int64(all))

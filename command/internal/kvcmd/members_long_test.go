@@ -31,8 +31,10 @@ func TestMembersLeavesAFrozenProcessAndDoesNotReturnToIt(t *testing.T) {
 			c.WriteAny([]string{"epoch 3", "member 2 a:2 here"})
 		}, nil, nil)
 	}()
-	m := Members{To: []string{frozen.Addr().String(), live.Addr().String()}}
-	m.Password = "secret"
+	m := Members{
+		To:       []string{frozen.Addr().String(), live.Addr().String()},
+		Password: "secret",
+	}
 	require.NoError(t, m.Add(t.Context(), io.Discard, io.Discard, "2=a:2", false))
 	mu.Lock()
 	defer mu.Unlock()
@@ -88,7 +90,9 @@ func TestAnEditStaysWithASlowProcessIfTheOtherHasNoQuorum(t *testing.T) {
 			thaw()
 		}, nil, nil)
 	}()
-	m := Members{To: []string{slow.Addr().String(), cutOff.Addr().String()}}
-	m.Password = "secret"
+	m := Members{
+		To:       []string{slow.Addr().String(), cutOff.Addr().String()},
+		Password: "secret",
+	}
 	require.NoError(t, m.Add(t.Context(), io.Discard, io.Discard, "2=a:2", false))
 }

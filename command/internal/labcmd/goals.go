@@ -97,8 +97,8 @@ func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, 
 	if student != "" {
 		names = append(names, student)
 	}
-	if at := strings.LastIndex(student, "_"); at >= 0 {
-		names = append(names, student[:at], student[at+1:])
+	if before, after, ok := strings.CutLast(student, "_"); ok {
+		names = append(names, before, after)
 	}
 	for _, name := range names {
 		for _, spelling := range spellings(name) {

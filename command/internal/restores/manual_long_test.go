@@ -89,7 +89,7 @@ func TestTwoDamagedSurvivorsGiveAWholeBackup(t *testing.T) {
 // The unconverted p2 does not know of the state, and may keep only a part of the history.
 func TestARefusalForTheStateEndsTheBackup(t *testing.T) {
 	t.Parallel()
-	s := &site{program: program{first: follower, others: plain, truncates: true}, t: t, name: "old"}
+	s := &site{first: follower, others: plain, truncates: true, t: t, name: "old"}
 	s.found()
 	s.fill()
 	converted, unconverted := serve(t, api.New(s.nodes.Node(1))), serve(t, api.New(s.nodes.Node(2)))

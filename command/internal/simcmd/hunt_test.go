@@ -11,7 +11,7 @@ import (
 
 func TestAReplayHasEditsOnlyIfItsVariantTakesThem(t *testing.T) {
 	o := Options{Edits: 3, Given: []string{"edits", "variant"}}
-	h := hunted{Kind: simulate.Kind{Part: sim.OfBroadcast}, violation: &simulate.ViolationError{}}
+	h := hunted{Part: sim.OfBroadcast, violation: &simulate.ViolationError{}}
 	require.Contains(t, o.again(h), " --edits 3")
 	h.Variant.Fixed = "the members never change"
 	require.NotContains(t, o.again(h), "--edits")

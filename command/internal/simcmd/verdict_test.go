@@ -14,7 +14,7 @@ import (
 func TestAnInterruptionIsNoPassAndHidesNoFailure(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	all := []hunted{{Report: simulate.Report{Runs: 7}}}
+	all := []hunted{{Runs: 7}}
 	shown := func() string {
 		var out strings.Builder
 		require.NoError(t, printTable(&out, all, false))

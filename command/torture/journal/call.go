@@ -56,8 +56,10 @@ func Call(ctx context.Context, c *http.Client, server string, q Request) (reply 
 		_ = response.Body.Close() // The reply is read.
 	}
 	if lost != nil {
-		reply = Reply{Ticket: q.Ticket, Error: lost.Error()}
-		reply.Outcome = journals.Unknown
+		reply = Reply{
+			Ticket: q.Ticket, Error: lost.Error(),
+			Outcome: journals.Unknown,
+		}
 	}
 	if reply.Wrong {
 		return reply, fmt.Errorf("SM2 Once: the command %.20q with the ticket %q ended with %q: expected "+

@@ -43,7 +43,7 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	case Memory:
 		s.journal = &memory{}
 	case Durable:
-		s.journal = &durable{memory: memory{padding: durablePadding}, dir: Dir(process.Dir)}
+		s.journal = &durable{padding: durablePadding, dir: Dir(process.Dir)}
 	default:
 		return nil, fmt.Errorf("journal %q: expected %s or %s", form, Memory, Durable)
 	}
@@ -91,7 +91,7 @@ func (s *Server) release() error {
 }
 
 func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
-	reply := Reply{Answer: journals.Answer{Outcome: journals.NoEffect}, Ticket: r.URL.Query().Get("ticket")}
+	reply := Reply{Outcome: journals.NoEffect, Ticket: r.URL.Query().Get("ticket")}
 	command, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(s.replica.CommandLimit())))
 	if err == nil {
 		err = s.answer(r.Context(), journals.Kind(r.PathValue("kind")), command, &reply)
@@ -106,7 +106,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) serveTail(w http.ResponseWriter, r *http.Request) {
 	from, _ := strconv.Atoi(r.URL.Query().Get("from")) // Without a number it is 0.
-	reply := Reply{Answer: journals.Answer{Outcome: journals.Done}}
+	reply := Reply{Outcome: journals.Done}
 	s.replica.View(func(j journal) {
 		if entries := j.content().entries; 0 <= from && from < len(entries) {
 			reply.Entries = entries[from:]

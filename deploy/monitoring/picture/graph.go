@@ -27,7 +27,7 @@ func graph(p panel, all []series, last time.Duration) *plot.Plot {
 	steps := p.FieldConfig.Defaults.Custom.LineInterpolation == "stepAfter"
 	for i, s := range all {
 		// Earlier lines are wider, so that they show below equal ones.
-		line := plotter.Line{LineStyle: draw.LineStyle{Color: colorOf(i), Width: max(3-vg.Length(i), 1)}}
+		line := plotter.Line{Color: colorOf(i), Width: max(3-vg.Length(i), 1)}
 		if steps {
 			line.StepStyle = plotter.PostStep
 		}

@@ -23,7 +23,7 @@ func part(
 	properties ...string,
 ) Part {
 	return Part{
-		Flaw: conformance.Flaw{Name: name, Broken: broken, Source: source, Properties: properties},
+		Name: name, Broken: broken, Source: source, Properties: properties,
 		Over: over, Factory: over(caspaxostest.Built), Assumptions: conformance.CrashRecovery(),
 	}
 }

@@ -22,7 +22,7 @@ type Part struct {
 
 func part(name, broken, source string, f consensustest.Factory, properties ...string) Part {
 	return Part{
-		Flaw:    conformance.Flaw{Name: name, Broken: broken, Source: source, Properties: properties},
+		Name: name, Broken: broken, Source: source, Properties: properties,
 		Factory: f, Registers: consensustest.Ours(), Assumptions: conformance.CrashRecovery(), In: "paxos",
 	}
 }

@@ -34,7 +34,7 @@ func safety() []string {
 
 func part(name, broken, source string, f registertest.Factory, properties ...string) Part {
 	return Part{
-		Flaw:    conformance.Flaw{Name: name, Broken: broken, Source: source, Properties: properties},
+		Name: name, Broken: broken, Source: source, Properties: properties,
 		Factory: f, Assumptions: conformance.CrashRecovery(), In: "paxos",
 	}
 }

@@ -36,14 +36,14 @@ func Parts() []Part {
 	part := func(
 		name, broken, source string, flaw func(v seasons.Variant) seasons.Variant, properties ...string,
 	) Part {
-		return Part{Flaw: conformance.Flaw{
-			Name: name, Broken: broken, Source: source, Properties: properties,
-		}, Variant: flaw(seasons.Paxos())}
+		return Part{
+			Name: name, Broken: broken, Source: source, Properties: properties, Variant: flaw(seasons.Paxos()),
+		}
 	}
 	by := func(name, broken string, by tobtest.By, property string) Part {
-		return Part{Flaw: conformance.Flaw{
-			Name: name, Broken: broken, Properties: []string{property},
-		}, Variant: seasons.Paxos(), By: by}
+		return Part{
+			Name: name, Broken: broken, Properties: []string{property}, Variant: seasons.Paxos(), By: by,
+		}
 	}
 	return []Part{
 		part("delivers-twice", "the first message of a batch is delivered twice", "",

@@ -108,7 +108,7 @@ func TestTheRulesOfCASPaxosFitOnTheirSlides(t *testing.T) {
 
 func TestEachPlanHasAboutAMinuteForASlide(t *testing.T) {
 	content := builtIn(t)
-	d := deck{Course: Course{Printer: printer}, known: content.Stories}
+	d := deck{Printer: printer, known: content.Stories}
 	for _, l := range content.Lectures {
 		d.pages = nil
 		_, err := d.lecture(l)
@@ -124,7 +124,7 @@ func TestEachPlanHasAboutAMinuteForASlide(t *testing.T) {
 func TestTheLectureOnCASPaxosExplainsItsNameAndCanBeRead(t *testing.T) {
 	content := builtIn(t)
 	n := slices.IndexFunc(content.Lectures, func(l teach.Lecture) bool { return l.Name == "caspaxos" })
-	d := deck{Course: Course{Printer: printer}, known: content.Stories}
+	d := deck{Printer: printer, known: content.Stories}
 	l, err := d.lecture(content.Lectures[n])
 	require.NoError(t, err)
 	assert.Regexp(t, "Rystsov.*CASiscompare-and-set", d.pages[0].letters())
@@ -189,7 +189,7 @@ func TestOnlyPaxonsOwnStaleFilesAreRemoved(t *testing.T) {
 }
 
 func TestTheProofNamesStoriesThatExist(t *testing.T) {
-	d := deck{Course: Course{Printer: printer}}
+	d := deck{Printer: printer}
 	d.proof()
 	text, named := d.pages[len(d.pages)-1].letters(), 0
 	for _, s := range builtIn(t).Stories {
@@ -288,7 +288,7 @@ func TestATitleMayHaveAnyCharacter(t *testing.T) {
 }
 
 func TestASlideNamesThePropertyThatHasFallen(t *testing.T) {
-	d := deck{Course: Course{Printer: printer}, known: builtIn(t).Stories}
+	d := deck{Printer: printer, known: builtIn(t).Stories}
 	_, err := d.lecture(teach.Lecture{Parts: []teach.Part{{Story: "cas-change"}}})
 	require.NoError(t, err)
 	var judged []string

@@ -39,7 +39,7 @@ func TestTheScriptsOfReadsAskWhoLeads(t *testing.T) {
 
 func TestTheScriptsOfMachinesAskWhoLeads(t *testing.T) {
 	sound := brokenmachine.Part{
-		Flaw:   conformance.Flaw{Name: "a sound replica"},
+		Name:   "a sound replica",
 		Change: rig.Change{Edits: true},
 	}
 	for _, part := range append(brokenmachine.Parts(), sound) {

@@ -74,7 +74,7 @@ type noter struct {
 func newNoter(m reflect.Type) *noter {
 	stored, _ := byteUses.LoadOrStore(m, &byteUse{})
 	use, _ := stored.(*byteUse)
-	return &noter{byteSum: byteSum{seed: maphash.MakeSeed()}, use: use}
+	return &noter{seed: maphash.MakeSeed(), use: use}
 }
 
 // borrowed returns how much an image takes from the pool to copy some bytes.
@@ -121,7 +121,7 @@ type taker struct {
 }
 
 func newTaker(w *bufio.Writer, seed maphash.Seed, direct bool) *taker {
-	return &taker{Writer: w, byteSum: byteSum{seed: seed}, direct: direct, large: map[extent]bool{}}
+	return &taker{Writer: w, seed: seed, direct: direct, large: map[extent]bool{}}
 }
 
 // next forgets the slices of the last value.

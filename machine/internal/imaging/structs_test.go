@@ -183,7 +183,7 @@ func TestARestoreLeavesLocksAndExemptFields(t *testing.T) {
 		changed chan bool
 		name    string `msgpack:"-"`
 	}
-	image := imaging.OfStruct(&guarded{inner: inner{Count: 1}, name: "writer"})
+	image := imaging.OfStruct(&guarded{Count: 1, name: "writer"})
 	g := &guarded{changed: make(chan bool), name: "reader"}
 	g.Lock()
 	g.mu.Lock()

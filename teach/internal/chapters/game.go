@@ -104,7 +104,7 @@ func (g *game) do(text string) {
 // swap begins again with Fall. The messages go on in their numbers, so the stage tells them from the old.
 func (g *game) swap() {
 	g.lose(letter.request)
-	next := &run{protocol: g.protocol, sent: g.sent, account: account{lost: g.lost}}
+	next := &run{protocol: g.protocol, sent: g.sent, lost: g.lost}
 	next.fall, g.earlier = true, g.lines()
 	next.note(0, "The log begins again, and now a leader can earn ballot 0.")
 	g.run = next.start()

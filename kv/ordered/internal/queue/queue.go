@@ -195,7 +195,7 @@ func (q *Queue) admit(r *Request) {
 		s := q.slots[key]
 		switch {
 		case s == nil:
-			fresh = append(fresh, slot{Entry: items.Entry{Key: key}})
+			fresh = append(fresh, slot{Key: key})
 			s = &fresh[len(fresh)-1]
 			q.slots[key] = s
 		case s.group == nil, s.group == g:
