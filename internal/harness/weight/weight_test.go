@@ -22,7 +22,7 @@ func listed(t *testing.T, format, pkg string) []string {
 // docs/packages.md has these counts. Each further module is in every program that imports the package.
 func TestModulesThatAnImporterLinks(t *testing.T) {
 	for pkg, want := range map[string]int{
-		"tob": 0, "seasons": 0, "sim": 0, "client": 2, "node": 31, "machine": 31, "command/serve": 43,
+		"tob": 0, "seasons": 0, "sim": 0, "client": 2, "node": 29, "machine": 29, "command/serve": 41,
 	} {
 		modules := listed(t, "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "../../../"+pkg)
 		require.Len(t, modules, want, pkg)
