@@ -16,7 +16,7 @@ func TestShowLinks(t *testing.T) {
 	traffic := &bench.Traffic{Share: 0.6, Busiest: 4, LeaderChanges: 7}
 	for i := range contestants() {
 		points, who = append(points, bench.Point{
-			Setting:     bench.Setting{Processes: 5},
+			Processes:   5,
 			Repetitions: []bench.Repetition{{Traffic: traffic}},
 		}), append(who, i)
 	}

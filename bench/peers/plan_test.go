@@ -17,7 +17,7 @@ import (
 // A system is left out of a mode or a load that it has not.
 func TestPlanLeavesOut(t *testing.T) {
 	p := plan{
-		Config:  bench.Config{Duration: 1, Repeat: 1},
+		Duration: 1, Repeat: 1,
 		systems: []string{"hashicorp-memory", ours, oursByDefault, "nats-fast"}, fsync: "both",
 		outstanding: []int{1}, callers: []int{2}, size: 128, processes: 1,
 	}

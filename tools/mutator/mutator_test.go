@@ -113,7 +113,7 @@ func TestABlockedTestTimesOut(t *testing.T) {
 	root := t.TempDir()
 	write(t, root, "blocked", "#!/bin/sh\nsleep 3600\n")
 	require.NoError(t, os.Chmod(filepath.Join(root, "blocked"), 0o700))
-	blocked := []test{{program: program{path: "./blocked"}}}
+	blocked := []test{{path: "./blocked"}}
 	v, _, err := worker{root: root}.run(t.Context(), blocked, "MUTANT=0", 100*time.Millisecond, time.Hour)
 	require.NoError(t, err)
 	assert.Equal(t, timedOut, v)

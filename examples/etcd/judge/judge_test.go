@@ -154,7 +154,7 @@ func TestARevisionMustNotFallBetweenCallsThatDoNotOverlap(t *testing.T) {
 	write, read := alone(put(putOf("a"))), model.EtcdRequest{Type: model.Range, Range: &model.RangeRequest{}}
 	past := model.EtcdRequest{Type: model.Range, Range: &model.RangeRequest{Revision: 2}}
 	call := func(request model.EtcdRequest, from, revision int64) porcupine.Operation {
-		response := model.MaybeEtcdResponse{EtcdResponse: model.EtcdResponse{Revision: revision}}
+		response := model.MaybeEtcdResponse{Revision: revision}
 		return porcupine.Operation{Input: request, Call: from, Return: from + 10, Output: response}
 	}
 	for i, c := range []struct {

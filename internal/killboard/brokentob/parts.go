@@ -37,7 +37,8 @@ func Parts() []Part {
 		name, broken, source string, flaw func(v seasons.Variant) seasons.Variant, properties ...string,
 	) Part {
 		return Part{
-			Name: name, Broken: broken, Source: source, Properties: properties, Variant: flaw(seasons.Paxos()),
+			Name: name, Broken: broken, Source: source, Properties: properties,
+			Variant: flaw(seasons.Paxos()),
 		}
 	}
 	by := func(name, broken string, by tobtest.By, property string) Part {
