@@ -52,7 +52,7 @@ func TestDrawOnePage(t *testing.T) {
 	trace := tracedRun(t)
 	name := filepath.Join(t.TempDir(), "one.svg")
 	status, out, problems := command(t, "draw", trace, "--height", "0", "--out", name,
-		"--title", "a <title>", "--process", "1,2", "--instance", "1", "--without", "none", "--compact")
+		"--title", "a <title>", "--process", "1,2", "--instance", "1,09", "--without", "none", "--compact")
 	require.Zero(t, status, problems)
 	require.Equal(t, name+"\n", out)
 	page, err := os.ReadFile(name)

@@ -37,6 +37,14 @@ func requireColumns(t *testing.T, text string) {
 }
 
 // The description of each flag fits the terminal, and loses nothing but spaces.
+func TestTheHelpShowsASwitchWithoutValues(t *testing.T) {
+	for _, line := range []string{"--help", "kv --help", "help kv node"} {
+		_, out, _ := command(t, strings.Fields(line)...)
+		require.Regexp(t, `--help +help for \w+\n`, out)
+		require.NotContains(t, out, "true|false")
+	}
+}
+
 func TestTheHelpOfFlagsIsWrapped(t *testing.T) {
 	t.Parallel()
 	dense := strings.NewReplacer(" ", "", "\n", "").Replace

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"paxon/command/internal/cli"
 )
@@ -23,9 +24,17 @@ var (
 	unbroken = regexp.MustCompile(`\S{1,30}(,| +|$)|\S+ *`)
 )
 
+// plainSwitch hides the method IsBoolFlag, for which pflag would print [=true|false] after the flag's name.
+type plainSwitch struct{ pflag.Value }
+
 // printHelp prints what cobra does, but wraps the flags. The wrapping of pflag gives up at a long list.
 func printHelp(c *cobra.Command, _ []string) {
 	cli.Say(c.OutOrStdout(), "%s\n\n", strings.TrimRight(cmp.Or(c.Long, c.Short), " \n"))
+	c.Flags().VisitAll(func(f *pflag.Flag) {
+		if f.Value.Type() == "bool" {
+			f.Value = plainSwitch{f.Value}
+		}
+	})
 	for line := range strings.Lines(c.UsageString()) {
 		cli.Say(c.OutOrStdout(), "%s\n", wrapFlag(strings.TrimSuffix(line, "\n")))
 	}
