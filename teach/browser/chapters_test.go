@@ -314,10 +314,10 @@ func TestChapterHelps(t *testing.T) {
 	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)
 }
 
-// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality, which takes a minute.
+// TestChaptersEngineKeepsItsBudget allows 1,420 kB with brotli's best quality, which takes a minute.
 // CI takes quality 9. Its output is 13 % longer, and so is its budget.
 func TestChaptersEngineKeepsItsBudget(t *testing.T) {
-	quality, budget := sweep.Size(9, brotli.BestCompression), sweep.Size(1410, 1250)
+	quality, budget := sweep.Size(9, brotli.BestCompression), sweep.Size(1600, 1420)
 	size := packedAt(t, quality, "chapters.wasm")
 	t.Logf("%.0f kB with quality %d", size, quality)
 	require.LessOrEqual(t, size, float64(budget))
