@@ -98,7 +98,7 @@ func TestNoticesOfPaxon(t *testing.T) {
 	require.Zero(t, status, problems)
 	for _, want := range []string{
 		freetypeCredit, "The FreeType Project LICENSE", "Reserved Font Name Liberation", "Bitstream Vera",
-		"Bigelow & Holmes", "Creative Commons Attribution 4.0", "--- NOTICE\n", "--- LICENSE.libyaml\n",
+		"Bigelow & Holmes", "Creative Commons Attribution 4.0", "--- NOTICE\n", "--- LICENSE-SIL\n",
 		"preact: Copyright",
 	} {
 		assert.True(t, bytes.Contains([]byte(text), []byte(want)), want)
