@@ -175,6 +175,18 @@ func TestCallsBeyondTheRoomGetAClearErrorAndHaveNoEffect(t *testing.T) {
 	})
 }
 
+func TestACallThatEndsWithoutItsRequestGetsAnError(t *testing.T) {
+	run(t, Config{}, func(c *cluster) {
+		ctx, cancel := context.WithTimeout(c.ctx, time.Second)
+		defer cancel()
+		conn := c.through(func(plain net.Conn) net.Conn { return plain })
+		call, err := conn.NewStream(ctx, &grpc.StreamDesc{ClientStreams: true}, pb.KV_Put_FullMethodName)
+		require.NoError(c.t, err)
+		require.NoError(c.t, call.CloseSend())
+		require.ErrorContains(c.t, call.RecvMsg(&pb.PutResponse{}), "no request message")
+	})
+}
+
 func TestAListAndARevisionMayBeLargerThanTheRoom(t *testing.T) {
 	run(t, Config{ClientBytes: 256 << 10}, func(c *cluster) {
 		at, events := c.at(1), c.watch(c.ctx, c.at(1))

@@ -105,11 +105,12 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 	}, s.config.Options...)
 	const largest = requestBytes + 512<<10 // A request just too long gets etcd's error.
 	g := grpc.NewServer(s.room.Options(with, largest, isStream, options)...)
-	pb.RegisterKVServer(g, kvService{Server: s})
-	pb.RegisterWatchServer(g, watchService{Server: s})
-	pb.RegisterLeaseServer(g, leaseService{Server: s})
-	pb.RegisterClusterServer(g, clusterService{Server: s})
-	pb.RegisterMaintenanceServer(g, maintenanceService{Server: s})
+	services := room.Services{Server: g}
+	pb.RegisterKVServer(services, kvService{Server: s})
+	pb.RegisterWatchServer(services, watchService{Server: s})
+	pb.RegisterLeaseServer(services, leaseService{Server: s})
+	pb.RegisterClusterServer(services, clusterService{Server: s})
+	pb.RegisterMaintenanceServer(services, maintenanceService{Server: s})
 	return g, nil
 }
 

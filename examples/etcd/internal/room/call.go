@@ -38,6 +38,7 @@ type Call struct {
 	conn   *conn
 	cancel context.CancelCauseFunc // It ends the context of the transport.
 	unary  bool                    // The call has one request.
+	judged chan struct{}           // See noteJudged.
 
 	// The lock of the connection guards the other fields.
 	kept, queue, messages account

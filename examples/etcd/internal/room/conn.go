@@ -63,6 +63,10 @@ func (c *conn) Read(b []byte) (int, error) {
 		switch c.in.kind() {
 		case frameHeaders:
 			c.newest = c.in.stream()
+		case frameData:
+			if call := c.calls[c.in.stream()]; call != nil && c.in.has(flagEnd) {
+				call.noteJudged()
+			}
 		case frameReset:
 			c.close(c.in.stream())
 		}
@@ -103,6 +107,9 @@ func (c *conn) arrive(data []byte) {
 		if announced && !c.announce(call) {
 			call.refuse(b[:n])
 			c.refusing = call
+		}
+		if announced {
+			call.noteJudged()
 		}
 		b, call.requested = b[n:], call.requested || whole
 	}

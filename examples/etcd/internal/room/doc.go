@@ -1,6 +1,6 @@
 // Package room bounds the memory that the clients of a gRPC server hold together.
 //
-//	Implements   options of a grpc.Server, by Room.Options
+//	Implements   options of a grpc.Server, by Room.Options, and the registrar Services
 //	Requests     by handlers, for memory of their own: Of, and the methods of Call
 //
 // Properties:

@@ -96,7 +96,10 @@ func begin(ctx context.Context, info *tap.Info, unary bool) (context.Context, er
 			headers += len(name) + len(value) + 32
 		}
 	}
-	call := &Call{conn: c, unary: unary}
+	call := &Call{conn: c, unary: unary, judged: make(chan struct{}, 1)}
+	if c.in.has(flagEnd) { // No request follows these headers.
+		call.noteJudged()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	call.closed = c.open.Err() != nil
