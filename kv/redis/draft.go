@@ -117,10 +117,7 @@ func (d *draft) take(e edit, r reach, whole bool) {
 	if e.kind == keep {
 		return
 	}
-	next := draft{
-		last:    e,
-		current: current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL},
-	}
+	next := draft{last: e, exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
 	if !whole && e.kind == put {
 		next.open, next.stale, next.counted = d.open, d.stale || r == changesNamed, d.counted
 		next.room = d.room
