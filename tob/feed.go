@@ -74,6 +74,24 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	t.fill(f)
 }
 
+// feedRestarted takes the first heartbeat of a restarted voter for a PULL, if that lacks more than an UPDATE.
+// The voter itself pulls only after two heartbeats of the leader. On a full link those wait for seconds
+// behind WRITEs, and ever more WRITEs would queue up in front of the feed.
+func (t *TOB) feedRestarted(p process.ID) {
+	o, meter := t.peer(p), &t.throttle.Value.odometer
+	if !o.comeback.Value.restarted {
+		return
+	}
+	o.comeback.Value.restarted = false
+	pipe := t.pipe(p)
+	votes := slices.Contains(t.Configurations.view.Value.latest.Members, p)
+	delivers := t.Roles.keeps(p) && !t.assists(p)
+	lags := meter.last.bytes-meter.before(o.next) > int64(t.Limits.Update)
+	if t.leader == t.self && t.Upstream == nil && pipe != nil && o.feed == nil && votes && delivers && lags {
+		t.onFedPull(p, pipe, o.next)
+	}
+}
+
 // Request is a message of a season's own part that stands for a READ or a WRITE. If it is s-sent, a feed to
 // its receiver holds it back like those. The season cancels it once the instance is settled at the sender,
 // because the feed then brings the decision.
