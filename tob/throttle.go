@@ -101,9 +101,10 @@ func (c *comeback) rests(update int64) restParts {
 }
 
 // newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
-// while one arrives, so both sums allow for that.
+// while one arrives, so both sums allow for that. The first UPDATE takes longest, because the connection is
+// young, and the WRITEs that were open at its start come first.
 func newComeback(update int64) comeback {
-	return comeback{underway: true, speed: 2 * update, need: -update}
+	return comeback{underway: true, speed: 4 * update, need: -update}
 }
 
 // count takes the bytes between two heartbeats. Rested says that the throttle has held the leader back.
