@@ -74,15 +74,25 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	t.fill(f)
 }
 
-// feedRestarted takes the first heartbeat of a restarted voter for a PULL, if that lacks more than an UPDATE.
+// unaskedBeats is the heartbeat of a restarted voter at which its feed begins. By then a heartbeat of the
+// leader is on its way. If that came behind the feed, the voter would trust another process meanwhile.
+const unaskedBeats = 3
+
+// feedRestarted takes a heartbeat of a restarted voter for a PULL, if that lacks more than an UPDATE.
 // The voter itself pulls only after two heartbeats of the leader. On a full link those wait for seconds
 // behind WRITEs, and ever more WRITEs would queue up in front of the feed.
 func (t *TOB) feedRestarted(p process.ID) {
 	o, meter := t.peer(p), &t.throttle.Value.odometer
-	if !o.comeback.Value.restarted {
+	c := &o.comeback.Value
+	if c.feedIn == 0 || o.early.heard {
 		return
 	}
-	o.comeback.Value.restarted = false
+	if c.feedIn--; c.feedIn > 0 {
+		return
+	}
+	if first, _ := t.History.Bounds(); o.next < first {
+		return // A refusal could come before the voter has heard the processes that keep more.
+	}
 	pipe := t.pipe(p)
 	votes := slices.Contains(t.Configurations.view.Value.latest.Members, p)
 	delivers := t.Roles.keeps(p) && !t.assists(p)

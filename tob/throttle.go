@@ -68,8 +68,8 @@ const (
 //     and fill nothing. The bytes of a single try would then last for many minutes.
 type comeback struct {
 	underway bool
-	// restarted says that the process runs as a new incarnation, whose first heartbeat is still to come.
-	restarted bool
+	// feedIn counts down the first heartbeats of a new incarnation, for feedRestarted.
+	feedIn int
 	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
 	// speed: it may be fetching a snapshot.
 	moves bool
