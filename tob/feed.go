@@ -95,7 +95,7 @@ func (t *TOB) feedRestarted(p process.ID) {
 	}
 	pipe := t.pipe(p)
 	votes := slices.Contains(t.Configurations.view.Value.latest.Members, p)
-	delivers := t.Roles.keeps(p) && !t.assists(p)
+	delivers := (t.keeper == nil || t.keeper(p)) && !t.assists(p)
 	lags := meter.last.bytes-meter.before(o.next) > int64(t.Limits.Update)
 	if t.leader == t.self && t.Upstream == nil && pipe != nil && o.feed == nil && votes && delivers && lags {
 		t.onFedPull(p, pipe, o.next)
