@@ -87,7 +87,8 @@ func (t *TOB) feedRestarted(p process.ID) {
 	if c.feedIn == 0 || o.early.heard {
 		return
 	}
-	if c.feedIn--; c.feedIn > 0 {
+	c.feedIn--
+	if c.feedIn > 0 {
 		return
 	}
 	if first, _ := t.History.Bounds(); o.next < first {
