@@ -1,0 +1,146 @@
+package tob
+
+import "paxon/register"
+
+const (
+	// lumpBytes is how much a voter may deliver at once. It takes a whole feed, and then waits for its disk.
+	lumpBytes = feedBytes * 3 / 2
+	// The wait for another try is so many bytes of deliveries. It doubles with each try that fails.
+	shortestWait, longestWait = lumpBytes / 2, 16 * lumpBytes
+	// nearBeats is a lag in heartbeats that distance may explain. The rests remove any other lag of that size
+	// within settleBeats.
+	nearBeats   = 10
+	settleBeats = 4 * nearBeats
+	// A load is a trickle if it decides less than one UPDATE in so many heartbeats.
+	trickleBeats = 128
+)
+
+// comeback follows a process from its return until it has caught up. The leader rests for it while four
+// conditions hold. They count the bytes that the process delivers, and those that are decided meanwhile.
+//
+//   - It is fast enough. It delivers seven tenths of what the leader could have decided without the rests.
+//     A follower on a thin line does not, nor does one whose disk is slow or hangs. Only a try of the rests
+//     tells a thin line from a small share of the leader's link, so each comeback begins with one.
+//   - It needs the rests. It delivers fewer than fifteen bytes for eight.
+//   - It is not overdue. It should have caught up once four times its first lag is decided. A later
+//     lag does not count, or a voter that keeps falling behind would get rests for ever.
+//   - The load is more than a trickle. Callers with short messages can keep an instance open all the time
+//     and fill nothing. The bytes of a single try would then last for many minutes.
+type comeback struct {
+	underway bool
+	// feedIn counts down the first heartbeats of a new incarnation, for feedRestarted.
+	feedIn int
+	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
+	// speed: it may be fetching a snapshot.
+	moves bool
+	// The first two conditions hold while these sums of bytes are positive. Both are bounded, so that they
+	// follow a change of speed.
+	speed, need int64
+	trickle     int64 // The last condition holds unless this sum, which is bounded too, is positive.
+	wait        int64 // For another try, after the last one that has failed.
+	dry         int64 // The bytes that were decided since it has last delivered.
+	lag         int64
+	firstLag    int64 // Its lag when the rests began.
+	throttled   int64 // The bytes that were decided for its sake between rests.
+	near        int   // For how many heartbeats in a row its lag has been below nearBeats.
+
+	// These are from the last heartbeat.
+	next    register.Instance // Its nextBatch, 0 before the first heartbeat.
+	decided int64             // The own odometer.
+}
+
+// rests is how the leader should rest for the process. It is 0 unless the conditions hold.
+func (c *comeback) rests(update int64) restParts {
+	switch {
+	case c.speed <= 0 || c.need <= 0 || c.throttled >= 4*c.firstLag || c.trickle > 0:
+		return 0
+	case c.dry < update && c.lag > update:
+		return longRests
+	}
+	return shortRests
+}
+
+// newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
+// while one arrives, so both sums allow for that. The first UPDATE takes longest, because the connection is
+// young, and the WRITEs that were open at its start come first.
+func newComeback(update int64) comeback {
+	return comeback{underway: true, speed: 4 * update, need: -update}
+}
+
+// count takes the bytes between two heartbeats. Rested says that the throttle has held the leader back.
+func (c *comeback) count(delivered, decided, update int64, rested bool) {
+	speed := c.speed + delivered
+	if rests := c.rests(update); rested && rests > 0 {
+		unthrottled := decided * int64(rests+workParts) / workParts
+		speed -= unthrottled * 7 / 10
+		c.throttled += decided
+	}
+	switch {
+	case c.speed <= 0 && speed > 0: // Another try begins.
+		speed += 2 * update
+	case c.speed > 0 && speed <= 0: // A try has failed.
+		c.wait = min(max(2*c.wait, shortestWait), longestWait)
+		speed = -c.wait
+	}
+	c.dry += decided
+	if delivered > 0 {
+		c.dry = 0
+	}
+	c.speed = min(speed, lumpBytes)
+	c.need = min(max(c.need+decided*15/8-delivered, -update), lumpBytes)
+	c.trickle = min(max(c.trickle+update/trickleBeats-decided, -update), update)
+}
+
+// beginComeback hears that a process is in touch again. An unfinished comeback goes on, because a process
+// loses touch whenever it waits for its disk. What was decided in its absence says nothing about its speed.
+func (t *TOB) beginComeback(o *peer) {
+	if t.Pacing == nil || t.Upstream != nil {
+		return
+	}
+	c := &o.comeback.Value
+	if !c.underway {
+		*c = newComeback(int64(t.Limits.Update))
+	}
+	c.decided, c.near = t.throttle.Value.odometer.last.bytes, 0
+}
+
+// followComeback follows a regular heartbeat that has come through a pipe. A follower does so too, because it
+// may lead next.
+func (t *TOB) followComeback(o *peer) {
+	c, meter := &o.comeback.Value, &t.throttle.Value.odometer
+	if !c.underway {
+		return
+	}
+	c.near++
+	if len(o.ground.goals) >= nearBeats {
+		c.near = 0
+	}
+	if t.isBack(o) {
+		*c = comeback{}
+		return
+	}
+	reached := meter.before(o.next)
+	if c.moves && t.leader == t.self {
+		delivered, decided := reached-meter.before(c.next), meter.last.bytes-c.decided
+		c.count(delivered, decided, int64(t.Limits.Update), t.throttle.Value.rested)
+	}
+	c.moves = c.moves || o.feed != nil || c.next != 0 && o.next > c.next
+	c.next, c.decided = o.next, meter.last.bytes
+	c.lag = c.decided - reached
+	if c.throttled == 0 {
+		c.firstLag = c.lag
+	}
+}
+
+// isBack reports whether a process has caught up. Its disk must have done so too, which its checkpoints show.
+// Deliveries may be 16 MiB ahead of the disk, and a full load would never let that backlog shrink. The
+// process would vote seconds late, and lose touch again and again.
+//
+// The heartbeats of a distant process are always out of date. It has caught up once it stays near.
+func (t *TOB) isBack(o *peer) bool {
+	meter := &t.throttle.Value.odometer
+	abreast := o.chase.pace == Abreast && len(o.ground.goals) < goalBeats
+	delivered := o.next >= t.next || abreast || o.comeback.Value.near >= settleBeats
+	unstored := meter.before(t.checkpoint.durable) - meter.before(o.durable)
+	return delivered && unstored <= int64(t.Limits.Update)
+}
