@@ -196,13 +196,11 @@ func TestEtcdLogForcesAllButACommitIndex(t *testing.T) {
 
 // A follower keeps the most. Its log takes more than all its files, and makes no other.
 func TestEtcdLogNeedsNoNewFiles(t *testing.T) {
-	for _, c := range []struct{ size, step int }{
-		{4 << 10, etcdStep}, {etcdPack, etcdStep}, {4 << 10, etcdStepWithFaults},
-	} {
+	for _, size := range []int{4 << 10, etcdPack} {
 		l, err := openEtcdLog(t.TempDir(), false)
 		require.NoError(t, err)
-		marks, compacted := etcdMarks{step: c.step}, uint64(0)
-		entries := etcdEntries(2, etcdPack/c.size, c.size)
+		marks, compacted := etcdMarks{step: etcdStep}, uint64(0)
+		entries := etcdEntries(2, etcdPack/size, size)
 		for l.number < 2*etcdFiles { // The start has counted each file once.
 			require.NoError(t, l.write([]raftpb.Message{{Entries: entries}}, compacted))
 			for i := range entries {
@@ -211,7 +209,7 @@ func TestEtcdLogNeedsNoNewFiles(t *testing.T) {
 			}
 			compacted = max(compacted, marks.due(false, nil))
 		}
-		require.Equal(t, etcdFiles, l.made, "%+v", c)
+		require.Equal(t, etcdFiles, l.made, "entries of %d bytes", size)
 		require.NoError(t, l.close())
 	}
 }

@@ -61,7 +61,7 @@ func (etcdSystem) Modules() []string { return []string{"go.etcd.io/raft/v3"} }
 
 // Settings implements System.
 func (e etcdSystem) Settings(fsync bool) string {
-	files := "zero-filled recycled files"
+	files := "zero-filled files, recycled except under faults"
 	if e.keeps {
 		files = "files that are kept, and made under load as those of Paxon's defaults"
 	}
@@ -173,9 +173,6 @@ func (e etcdSystem) newNode(s bench.Setup, store *etcdStore) (n *etcdNode, err e
 		id: uint64(s.Member + 1), storage: newEtcdStorage(etcdVoters(len(s.Addresses))),
 		applied: s.Applied, store: store, ticks: s.Suspicion / etcdElection, packs: e.packs,
 		marks: etcdMarks{step: etcdStep},
-	}
-	if s.Faults {
-		n.marks.step = etcdStepWithFaults
 	}
 	n.inbox = newEtcdInbox(n.handle, e.packs)
 	n.failed, n.fail = context.WithCancelCause(context.Background())
@@ -503,8 +500,13 @@ func carries(payload []byte, m *bench.Message) bool {
 	return bytes.Equal(payload[:bench.MinSize], m.Payload[:bench.MinSize])
 }
 
-// compact lets go of entries that all members have, in bounds.
+// compact lets go of entries that all members have, in bounds. Under faults it keeps all entries, because the
+// driver has no snapshots: a member that restarts applies its log from the start, and any follower may become
+// the leader of a member that lags.
 func (n *etcdNode) compact() error {
+	if n.faults {
+		return nil
+	}
 	below := n.marks.due(n.lead.Load() == n.id, func() uint64 {
 		least := n.appliedUpTo
 		n.raw.WithProgress(func(_ uint64, _ raft.ProgressType, p tracker.Progress) {

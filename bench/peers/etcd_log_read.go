@@ -58,9 +58,13 @@ func readEtcdFile(path string) (f etcdRead, err error) {
 	if f.file, err = vfs.Default.OpenReadWrite(path, vfs.WriteCategoryUnspecified); err != nil {
 		return f, err
 	}
+	info, err := f.file.Stat()
+	if err != nil {
+		return f, err
+	}
 	le, in := binary.LittleEndian, bufio.NewReader(f.file)
 	for {
-		body := nextRecord(in)
+		body := nextRecord(in, info.Size()-f.length)
 		if body == nil || f.number != 0 && le.Uint64(body) != f.number {
 			return f, nil
 		}
@@ -83,12 +87,13 @@ func readEtcdFile(path string) (f etcdRead, err error) {
 // etcdRecordFrame is the length of the checksum and the length of a record.
 const etcdRecordFrame = 4 + 4
 
-// nextRecord returns the next record without its frame, or nil if no whole one follows.
-func nextRecord(in io.Reader) []byte {
+// nextRecord returns the next record without its frame, or nil if no whole one follows. The file has so many
+// bytes left.
+func nextRecord(in io.Reader, left int64) []byte {
 	var frame [etcdRecordFrame]byte
 	_, err := io.ReadFull(in, frame[:])
 	length := binary.LittleEndian.Uint32(frame[4:])
-	if err != nil || length < etcdRecordHeader-etcdRecordFrame || length > etcdFrameBytes {
+	if err != nil || length < etcdRecordHeader-etcdRecordFrame || int64(length) > left {
 		return nil
 	}
 	body := make([]byte, length)
@@ -103,7 +108,7 @@ func nextRecord(in io.Reader) []byte {
 func (s *etcdStorage) restore(m *raftpb.Message) error {
 	last, err := s.LastIndex()
 	if err == nil && len(m.Entries) > 0 && m.Entries[0].Index > last+1 {
-		err = fmt.Errorf("entry %d after %d in the log: expected all entries; measure with less load",
+		err = fmt.Errorf("entry %d after %d in the log: expected all entries",
 			m.Entries[0].Index, last)
 	}
 	if err != nil {

@@ -5,9 +5,6 @@ import "go.etcd.io/raft/v3/raftpb"
 const (
 	// etcdStep is how many bytes of entries lie between two compactions.
 	etcdStep = 2 << 20
-	// etcdStepWithFaults replaces it if a follower may become the leader of a member that lags. Three steps
-	// must fit into one and a half files, or the log would need another one.
-	etcdStepWithFaults = 12 << 20
 	// etcdKept is how many steps a follower keeps at least. The leader keeps what some member lacks.
 	etcdKept = 2
 )

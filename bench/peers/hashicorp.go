@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"time"
 
@@ -152,20 +153,28 @@ func (h *hashicorpMember) open(s bench.Setup, system hashicorpSystem) error {
 		return err
 	}
 	h.closers = append(h.closers, transport)
+	logs, stable, err := h.openStores(s, system, log)
+	if err != nil {
+		return err
+	}
+	h.raft, err = raft.NewRaft(hashicorpConfig(s, log), hashicorpMachine{s.Applied}, logs, stable,
+		raft.NewInmemSnapshotStore(), transport)
+	return err
+}
+
+// hashicorpConfig is the configuration of a member's Raft.
+func hashicorpConfig(s bench.Setup, log hclog.Logger) *raft.Config {
 	config := raft.DefaultConfig()
 	config.LocalID, config.Logger = hashicorpID(s.Member), log
 	config.MaxAppendEntries, config.BatchApplyCh = hashicorpAppend, true
 	config.NoLegacyTelemetry = true
 	config.HeartbeatTimeout, config.ElectionTimeout = s.Suspicion, s.Suspicion
 	config.LeaderLeaseTimeout = s.Suspicion / 2
-
-	logs, stable, err := h.openStores(s, system, log)
-	if err != nil {
-		return err
+	if s.Faults {
+		// Our snapshots are empty, so a member that restarts or lags needs the whole log.
+		config.SnapshotThreshold = math.MaxUint64
 	}
-	h.raft, err = raft.NewRaft(config, hashicorpMachine{s.Applied}, logs, stable,
-		raft.NewInmemSnapshotStore(), transport)
-	return err
+	return config
 }
 
 // openStores opens what keeps the log, and what keeps term and vote.
