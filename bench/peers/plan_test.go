@@ -143,3 +143,15 @@ func TestCommand(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, left)
 }
+
+func TestTheHelpShowsASwitchWithoutValues(t *testing.T) {
+	for _, line := range []string{"--help", "machines --help", "help publish"} {
+		var out bytes.Buffer
+		c := newCommand()
+		c.SetOut(&out)
+		c.SetArgs(strings.Fields(line))
+		require.NoError(t, c.Execute())
+		require.Regexp(t, `--help +help for \w+\n`, out.String())
+		require.NotContains(t, out.String(), "true|false")
+	}
+}
