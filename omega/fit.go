@@ -40,16 +40,14 @@ func (d *Detector) leadsAlone() bool { return d.config.Alone && !d.hooks.Elected
 // just started or reconnected, because its first heartbeats list nobody.
 func (o *other) deaf() bool { return !o.hearsMe && o.unheard > o.timeout }
 
-// countUnheard counts an interval for each process that ought to hear this one, and does not.
-func (d *Detector) countUnheard() {
-	for _, o := range d.others {
-		switch {
-		case o == nil:
-		case !d.leadsAlone() || !d.healthy || !o.onList || o.hearsMe:
-			o.unheard = 0
-		case !o.deaf():
-			o.unheard += d.config.Interval
-		}
+// countUnheard counts an interval for a regular heartbeat that ought to list this process, and does not. The
+// own clock would not do, because the heartbeats that list it may be waiting in a full link.
+func (d *Detector) countUnheard(o *other, early bool) {
+	switch {
+	case !d.leadsAlone() || !d.healthy || !o.met || o.hearsMe:
+		o.unheard = 0
+	case !early && !o.deaf():
+		o.unheard += d.config.Interval
 	}
 }
 
@@ -95,6 +93,7 @@ func (d *Detector) compare(o *other, h Heartbeat, early bool) {
 	heardMe := o.hearsMe
 	o.fit, o.trusts = h.Fit, h.Trusts
 	o.hearsMe = slices.Contains(h.Hears, d.net.Self())
+	d.countUnheard(o, early)
 	if (!o.met || o.hearsMe && !heardMe) && d.hooks.Met != nil {
 		d.hooks.Met(o.id, h.Progress)
 	}

@@ -95,3 +95,18 @@ func TestOM1AProcessThatDoesNotHearThisOneIsPassedOver(t *testing.T) {
 	healthy = false
 	require.Equal(t, process.ID(1), trustedAfter(20, 1), "p2 sends nothing that p1 could hear")
 }
+
+// The first heartbeat of p1 does not list p2 yet, and the next ones wait behind a feed.
+func TestOM1AProcessWhoseHeartbeatsWaitInAFullLinkIsNotDeaf(t *testing.T) {
+	c, clock := config(), &fake.Clock{}
+	c.Alone = true
+	d := omega.New(fake.NewNet[omega.Heartbeat](2, 3), clock, 1, c, omega.Hooks{})
+	d.Start()
+	d.Receive(1, hearing(true, 1))
+	for range 20 {
+		clock.Advance(c.Interval)
+		d.Arriving(1)
+	}
+	p, _ := d.Trusted()
+	require.Equal(t, process.ID(1), p)
+}
