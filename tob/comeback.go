@@ -18,18 +18,18 @@ const (
 // comeback follows a process from its return until it has caught up. The leader rests for it while four
 // conditions hold. They count the bytes that the process delivers, and those that are decided meanwhile.
 //
-//   - It is fast enough. It delivers seven tenths of what the leader could have decided without the rests.
-//     A follower on a thin line does not, nor does one whose disk is slow or hangs. Only a try of the rests
-//     tells a thin line from a small share of the leader's link, so each comeback begins with one.
-//   - It needs the rests. It delivers fewer than fifteen bytes for eight.
+//   - It is fast enough. It gains two bytes for five that the rests take from the clients. An equal machine
+//     does so even if it gets nothing of the link while the leader works. A follower on a thin line does
+//     not, nor does one whose disk is slow or hangs. Only a try of the rests tells a thin line from a small
+//     share of the leader's link, so each comeback begins with one.
+//   - It needs the rests. It delivers fewer than fifteen bytes for eight. Where each follower has its own
+//     bottleneck, such as its disk, a higher ratio would take more than half of the clients' rate.
 //   - It is not overdue. It should have caught up once four times its first lag is decided. A later
 //     lag does not count, or a voter that keeps falling behind would get rests for ever.
 //   - The load is more than a trickle. Callers with short messages can keep an instance open all the time
 //     and fill nothing. The bytes of a single try would then last for many minutes.
 type comeback struct {
 	underway bool
-	// feedIn counts down the first heartbeats of a new incarnation, for feedRestarted.
-	feedIn int
 	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
 	// speed: it may be fetching a snapshot.
 	moves bool
@@ -49,10 +49,15 @@ type comeback struct {
 	decided int64             // The own odometer.
 }
 
+// helped reports whether the leader would rest for the process, if that needed it.
+func (c *comeback) helped() bool {
+	return c.moves && c.speed > 0 && c.throttled < 4*c.firstLag && c.trickle <= 0
+}
+
 // rests is how the leader should rest for the process. It is 0 unless the conditions hold.
 func (c *comeback) rests(update int64) restParts {
 	switch {
-	case c.speed <= 0 || c.need <= 0 || c.throttled >= 4*c.firstLag || c.trickle > 0:
+	case !c.helped() || c.need <= 0:
 		return 0
 	case c.dry < update && c.lag > update:
 		return longRests
@@ -61,18 +66,17 @@ func (c *comeback) rests(update int64) restParts {
 }
 
 // newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
-// while one arrives, so both sums allow for that. The first UPDATE takes longest, because the connection is
-// young, and the WRITEs that were open at its start come first.
+// while one arrives, so both sums allow for that. The first one takes longest, because the connection is young.
 func newComeback(update int64) comeback {
-	return comeback{underway: true, speed: 4 * update, need: -update}
+	return comeback{underway: true, speed: 3 * update, need: -update}
 }
 
 // count takes the bytes between two heartbeats. Rested says that the throttle has held the leader back.
 func (c *comeback) count(delivered, decided, update int64, rested bool) {
 	speed := c.speed + delivered
 	if rests := c.rests(update); rested && rests > 0 {
-		unthrottled := decided * int64(rests+workParts) / workParts
-		speed -= unthrottled * 7 / 10
+		lost := decided * int64(rests) / workParts
+		speed -= decided + lost*2/5
 		c.throttled += decided
 	}
 	switch {
@@ -124,7 +128,7 @@ func (t *TOB) followComeback(o *peer) {
 		delivered, decided := reached-meter.before(c.next), meter.last.bytes-c.decided
 		c.count(delivered, decided, int64(t.Limits.Update), t.throttle.Value.rested)
 	}
-	c.moves = c.moves || o.feed != nil || c.next != 0 && o.next > c.next
+	c.moves = c.moves || o.feed != nil && o.feed.pulled() || c.next != 0 && o.next > c.next
 	c.next, c.decided = o.next, meter.last.bytes
 	c.lag = c.decided - reached
 	if c.throttled == 0 {

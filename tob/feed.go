@@ -57,8 +57,12 @@ func (t *TOB) pipe(p process.ID) *retransmit.Pipe {
 // onFedPull takes a PULL that has come through a pipe.
 func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.Instance) {
 	o := t.peer(from)
-	if f := o.feed; f != nil && f.helps(next) {
+	switch f := o.feed; {
+	case f == nil:
+	case f.helps(next):
 		t.fill(f)
+		return
+	case !f.pulled() && t.isAbsent(from): // Its disk may hang. It pulls again once it is heard.
 		return
 	}
 	if !t.answers(from, next) {
@@ -72,35 +76,6 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	o.feed, o.rejected, o.repeated = f, t.highest, 0
 	pipe.Hold(isRequest)
 	t.fill(f)
-}
-
-// unaskedBeats is the heartbeat of a restarted voter at which its feed begins. By then a heartbeat of the
-// leader is on its way. If that came behind the feed, the voter would trust another process meanwhile.
-const unaskedBeats = 3
-
-// feedRestarted takes a heartbeat of a restarted voter for a PULL, if that lacks more than an UPDATE.
-// The voter itself pulls only after two heartbeats of the leader. On a full link those wait for seconds
-// behind WRITEs, and ever more WRITEs would queue up in front of the feed.
-func (t *TOB) feedRestarted(p process.ID) {
-	o, meter := t.peer(p), &t.throttle.Value.odometer
-	c := &o.comeback.Value
-	if c.feedIn == 0 || o.early.heard {
-		return
-	}
-	c.feedIn--
-	if c.feedIn > 0 {
-		return
-	}
-	if first, _ := t.History.Bounds(); o.next < first {
-		return // A refusal could come before the voter has heard the processes that keep more.
-	}
-	pipe := t.pipe(p)
-	votes := slices.Contains(t.Configurations.view.Value.latest.Members, p)
-	delivers := (t.keeper == nil || t.keeper(p)) && !t.assists(p)
-	lags := meter.last.bytes-meter.before(o.next) > int64(t.Limits.Update)
-	if t.leader == t.self && t.Upstream == nil && pipe != nil && o.feed == nil && votes && delivers && lags {
-		t.onFedPull(p, pipe, o.next)
-	}
 }
 
 // Request is a message of a season's own part that stands for a READ or a WRITE. If it is s-sent, a feed to
@@ -129,7 +104,10 @@ func (f *feed) helps(next register.Instance) bool {
 
 // followFeed follows a regular heartbeat. A receiver that sends no more PULLs has another source.
 func (t *TOB) followFeed(o *peer) {
-	if f := o.feed; f != nil && (!f.helps(o.next) || len(f.flight) == 0) && !f.reading {
+	switch f := o.feed; {
+	case f == nil:
+	case !f.pulled() && t.mustPull(f.to): // Its PULL is still to come.
+	case (!f.helps(o.next) || len(f.flight) == 0) && !f.reading:
 		t.endFeed(o)
 	}
 }

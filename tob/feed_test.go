@@ -82,29 +82,6 @@ func TestAFeedSendsEachInstanceOnce(t *testing.T) {
 	require.Empty(t, p.out(), "WRITEs and DECISIONs have followed the feed")
 }
 
-// Over a full link, the heartbeats that would make it pull wait behind ever more WRITEs.
-func TestTheLeaderFeedsARestartedVoterUnasked(t *testing.T) {
-	p := newPiped(t, 0)
-	p.Pacing = &paced{}
-	p.deliverMore(2)
-	p.Restarted(3)
-	require.Empty(t, p.beats(3, 3, 1), "only the leader does")
-	p.lead(1)
-	require.Empty(t, p.beats(4, 3, 1), "without a restart, the instances may be on their way")
-	p.Restarted(2)
-	require.Empty(t, p.beats(3, 2, 3), "it lacks nothing")
-
-	p.Restarted(3)
-	require.Empty(t, p.beats(2, 3, 1), "a heartbeat of the leader goes first")
-	require.Equal(t, []string{"p3 UPDATE(L1+1,next=L3)", "p3 UPDATE(L2+1,next=L3)"}, p.beats(1, 3, 1))
-	p.Receive(3, tob.Pull{Next: 1})
-	require.Empty(t, p.out(), "its own PULL begins no second feed")
-
-	p.history.Truncate(2)
-	p.Restarted(3)
-	require.Empty(t, p.beats(3, 3, 1), "only a PULL is refused")
-}
-
 func TestAFeedBeginsAgainAfterALoss(t *testing.T) {
 	p := newPiped(t, 2)
 	p.Receive(3, tob.Pull{Next: 1})

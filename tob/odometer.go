@@ -63,3 +63,6 @@ func (o *odometer) before(l register.Instance) int64 {
 	each := float64(to.bytes-from.bytes) / float64(to.instance-from.instance)
 	return from.bytes + int64(each*(float64(l)-float64(from.instance)))
 }
+
+// since estimates the bytes from an instance on.
+func (o *odometer) since(l register.Instance) int64 { return o.last.bytes - o.before(l) }

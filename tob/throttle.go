@@ -1,6 +1,12 @@
 package tob
 
-import "time"
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"paxon/register"
+)
 
 // A load that fills the leader's link or the disks leaves nothing for a catch-up. A voter that returns then
 // delivers old instances just as fast as the others decide new ones, and stays behind for ever. So the leader
@@ -12,6 +18,9 @@ import "time"
 // and never waits for the voter. So the clients keep their part of the time, whatever the voter does. The
 // voter's deliveries could not time the proposals, because a busy disk lets them come in lumps, many seconds
 // apart. And a leader that works without a limit between its rests always sees how fast it could decide.
+//
+// A rest can begin only once the open instances are decided, and a whole window of those may take many seconds.
+// So while it helps a voter, the leader also begins only a burst at a time: what it can decide in burstTime.
 //
 // The type comeback finds out whether the rests help. They are only for a voter that has been away. A
 // follower that falls behind while it is in touch is slower than the others, and must not set their pace.
@@ -37,83 +46,111 @@ const (
 const (
 	// shortestRest is how much the leader owes before it stops. Each stop empties its pipeline.
 	shortestRest = 100 * time.Millisecond
-	// longestRest bounds the pause that clients see after a window that has taken many seconds.
-	longestRest = 2 * time.Second
+	// burstTime is longer than a round trip between continents, so that a burst keeps such a link busy.
+	burstTime = 400 * time.Millisecond
+	// longestRest bounds the pause that clients see after a very long message, or a window that was open when
+	// the throttle began. The long rest after a burst fits, even if its last batch makes that half as long again.
+	longestRest = 3 * burstTime
 )
 
 // throttle is the leader's account of work and rest.
 type throttle struct {
 	odometer odometer
-	parts    restParts // It is 0 unless some voter is helped, and so are the fields below.
+	on       bool      // Some voter is helped. Otherwise the fields below are 0.
+	parts    restParts // The longest rests that such a voter needs.
 
 	owed    time.Duration // The rest that is due.
 	counted time.Duration // The time up to which it is counted.
 	working bool          // The leader has worked since then.
 	stopped bool          // The leader takes no batch before it owes nothing.
-	rested  bool          // A rest has begun since the throttle is on.
+	rested  bool          // A rest has begun since parts was last 0.
 	alarm   bool          // A timer is set for the end of the rest.
-}
 
-// restsNeeded is the longest rests that some voter needs. It is 0 unless this process leads.
-func (t *TOB) restsNeeded() (parts restParts) {
-	if t.leader != t.self {
-		return 0
-	}
-	for _, p := range t.Configurations.view.Value.latest.Members {
-		if o := t.peers[p]; o != nil && t.hears(p) {
-			parts = max(parts, o.comeback.Value.rests(int64(t.Limits.Update)))
-		}
-	}
-	return parts
+	burst  int64         // The most bytes that were decided in one measurement, 0 before the first.
+	worked time.Duration // The work since the last measurement,
+	from   int64         // and the odometer at that measurement.
 }
 
 // switchThrottle follows each regular heartbeat. While the throttle is on, it also precedes each batch,
 // because the last heartbeat of a voter may have come.
 func (t *TOB) switchThrottle() {
-	s, parts := &t.throttle.Value, t.restsNeeded()
-	if parts == 0 {
-		*s = throttle{odometer: s.odometer}
-	} else if s.parts == 0 {
-		s.counted = t.Pacing.Now()
+	s, wasOn := &t.throttle.Value, t.throttle.Value.on
+	s.on, s.parts = false, 0
+	for _, p := range t.Configurations.view.Value.latest.Members {
+		if o := t.peers[p]; t.leader == t.self && o != nil && o.comeback.Value.helped() && t.hears(p) {
+			s.on = true
+			s.parts = max(s.parts, o.comeback.Value.rests(int64(t.Limits.Update)))
+		}
 	}
-	s.parts = parts
+	switch {
+	case !s.on:
+		*s = throttle{odometer: s.odometer}
+	case !wasOn:
+		s.counted, s.from = t.Pacing.Now(), s.odometer.last.bytes
+	case s.parts == 0:
+		s.owed, s.stopped, s.rested = 0, false, false
+	}
 }
 
 // countRest brings the account up to date. It ends each turn.
 func (t *TOB) countRest() {
 	s := &t.throttle.Value
-	if s.parts == 0 {
+	if !s.on {
 		return
 	}
 	now := t.Pacing.Now()
 	if passed := now - s.counted; s.working {
 		s.owed = min(s.owed+passed*time.Duration(s.parts)/workParts, longestRest)
+		s.measureBurst(passed)
 	} else {
 		s.owed = max(s.owed-passed, 0)
 	}
-	s.counted, s.working = now, len(t.open) > 0 || t.SendValues && t.sendsDecisions()
+	s.counted, s.working = now, len(t.open) > 0 || t.travelling() > 0
 	s.stopped = s.owed >= shortestRest || s.stopped && s.owed > 0
 }
 
-// sendsDecisions reports whether decisions are still on their way to each follower that keeps up. Where they
-// carry the values, they are what fills the link, and no proposal stays open meanwhile.
-func (t *TOB) sendsDecisions() (sends bool) {
+// measureBurst follows a time of work. A measurement lasts for burstTime, or until a decision if that takes
+// longer. The burst never shrinks, because a short burst would itself make the next measurement lower.
+func (s *throttle) measureBurst(passed time.Duration) {
+	s.worked += passed
+	if decided := s.odometer.last.bytes - s.from; s.worked >= burstTime && decided > 0 {
+		s.burst = max(s.burst, decided)
+		s.worked, s.from = 0, s.odometer.last.bytes
+	}
+}
+
+// travelling is the bytes of decisions that are still on their way to each follower that keeps up. It is 0
+// unless decisions carry the values. They are then what fills the link, and no proposal stays open meanwhile.
+func (t *TOB) travelling() (bytes int64) {
+	if !t.SendValues {
+		return 0
+	}
+	var furthest register.Instance
 	for _, p := range t.Configurations.view.Value.latest.Members {
-		switch o := t.peer(p); {
-		case p == t.self, !t.hears(p), o.comeback.Value.underway, len(o.ground.goals) >= trailBeats:
-		case o.next >= t.next:
-			return false
-		default:
-			sends = true
+		o := t.peer(p)
+		if p != t.self && t.hears(p) && !o.comeback.Value.underway && len(o.ground.goals) < trailBeats {
+			furthest = max(furthest, o.next)
 		}
 	}
-	return sends
+	if furthest == 0 {
+		return 0
+	}
+	return t.throttle.Value.odometer.since(furthest)
+}
+
+// burstIsFull reports whether the leader has begun as many bytes as it may at a time.
+func (t *TOB) burstIsFull() bool {
+	s, begun := &t.throttle.Value, t.travelling()
+	for _, l := range slices.Sorted(maps.Keys(t.open)) {
+		begun += int64(len(t.open[l].batch))
+	}
+	return s.burst > 0 && begun >= s.burst
 }
 
 // rests reports whether the next batch must wait. A turn follows when the rest ends.
 func (t *TOB) rests() bool {
 	s := &t.throttle.Value
-	if s.parts == 0 {
+	if !s.on {
 		return false
 	}
 	t.switchThrottle()
@@ -122,5 +159,5 @@ func (t *TOB) rests() bool {
 		s.rested, s.alarm = true, true
 		t.Pacing.After(s.owed, func() { s.alarm = false })
 	}
-	return s.stopped
+	return s.stopped || t.burstIsFull()
 }

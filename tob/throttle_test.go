@@ -16,6 +16,7 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 	}{
 		"an equal share of the link": {100, 200, 0.70},
 		"a tenth of the link":        {11, 111, 0.39},
+		"nothing of the link":        {0, 100, 0.36},
 		"an equal disk":              {100, 100, 0.53},
 		"a thin line":                {25, 25, 1},
 		"a line of half the speed":   {50, 50, 0.98},
@@ -23,7 +24,7 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 		"room to catch up":           {300, 300, 1},
 	} {
 		back := newComeback(update)
-		back.lag, back.firstLag = 1<<40, 1<<40
+		back.moves, back.lag, back.firstLag = true, 1<<40, 1<<40
 		var all int64
 		for range beats {
 			rests := int64(back.rests(update))
@@ -39,7 +40,7 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 // A distant follower delivers all that is decided, and its heartbeats never show that it has caught up.
 func TestTheRestsForOneComebackEnd(t *testing.T) {
 	const update = 1 << 20
-	back := comeback{speed: lumpBytes, need: lumpBytes, firstLag: update}
+	back := comeback{moves: true, speed: lumpBytes, need: lumpBytes, firstLag: update}
 	for range 4 {
 		assert.Positive(t, back.rests(update))
 		back.count(update, update, update, true)

@@ -31,10 +31,14 @@ func bySnapshot() setting {
 	return setting{variant: catalog.Default, link: fullLink, snapshot: 16 << 20}
 }
 
-// downtime is how long the follower is away. With full disks, it must miss more than it can take at once.
+// downtime is how long the follower is away. With full disks, it must miss more than it can take at once. With
+// a full window, it also loses the seconds for which the open instances have waited in its link.
 func (s setting) downtime() time.Duration {
-	if s.disk > 0 {
+	switch {
+	case s.disk > 0:
 		return 15 * time.Second
+	case s.callers > 0:
+		return 10 * time.Second
 	}
 	return 5 * time.Second
 }
@@ -95,6 +99,13 @@ func TestCU1HoldsInOtherClusters(t *testing.T) {
 	s.check(t, "a snapshot on full disks")
 }
 
+// The leader has 16 MB open, which take five seconds on its link.
+func TestCU1HoldsWithAFullWindow(t *testing.T) {
+	const v, link = catalog.Default, 50e6
+	setting{variant: v, link: link, callers: 160}.check(t, "many callers")
+	setting{variant: v, link: link, callers: 16, message: 1e6}.check(t, "long messages")
+}
+
 func TestCU1FailsWithoutTheThrottle(t *testing.T) {
 	const v = catalog.Default
 	for _, s := range []setting{fullLinks(v), fullDisks(v), bySnapshot()} {
@@ -115,7 +126,7 @@ func TestCU2AThinLineSetsNoPace(t *testing.T) {
 	fullLinks(catalog.Default).play(t, func(c *scene) {
 		c.Limit(late, fullLink, fullLink/5)
 		c.restart(2 * time.Second)
-		withTheTry := c.rate(func() { c.pass(6 * time.Second) })
+		withTheTry := c.rate(func() { c.pass(8 * time.Second) })
 		require.Greater(c.t, withTheTry, c.usual, "CU2 Own pace")
 		c.requireOwnPace(1.6 * c.usual)
 	})

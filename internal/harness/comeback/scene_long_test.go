@@ -29,7 +29,7 @@ const (
 	// The roles of the processes. All are founders, and Ω prefers the lowest.
 	leader, steady, late process.ID = 1, 2, 3
 
-	callers      = 8
+	fewCallers   = 8
 	messageBytes = 100_000
 	takenAtOnce  = 16 << 20
 )
@@ -42,6 +42,7 @@ type setting struct {
 	disk      int64         // In bytes a second, 0 for no limit.
 	roundTrip time.Duration // At least a millisecond.
 	message   int           // In bytes, 0 for messageBytes.
+	callers   int           // 0 for fewCallers.
 	// snapshot is the bytes of the state of a machine, which keeps little history. It is 0 for a broadcast.
 	snapshot int
 	// unthrottled takes the clock from the broadcast, without which it has no throttle.
@@ -147,7 +148,7 @@ func (c *scene) load() (stop func()) {
 		return err
 	}
 	var group sync.WaitGroup
-	for range callers {
+	for range cmp.Or(c.setting.callers, fewCallers) {
 		group.Go(func() {
 			err := call()
 			for ; err == nil; err = call() {
