@@ -3,8 +3,8 @@ package tob
 import "paxon/process"
 
 // The leader keeps the link to an absent voter empty. Otherwise the voter's return would begin with a whole
-// window of WRITEs, which it cannot use. The heartbeats that make it pull would wait behind those, and so would
-// its feed, on a young TCP connection that gets little of a full link.
+// window of WRITEs, which it cannot use. The heartbeats that make it pull would wait behind those, and so
+// would its feed, on a young TCP connection that gets little of a full link.
 //
 // So the leader begins a feed without UPDATEs, which only holds the WRITEs back (feed.go). The voter's PULL
 // replaces that feed. If the voter catches up elsewhere, its next heartbeat ends the feed.

@@ -66,7 +66,7 @@ func (c *comeback) rests(update int64) restParts {
 }
 
 // newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
-// while one arrives, so both sums allow for that. The first one takes longest, because the connection is young.
+// while one arrives, so both sums allow for that. The first one takes longest, on a young connection.
 func newComeback(update int64) comeback {
 	return comeback{underway: true, speed: 3 * update, need: -update}
 }

@@ -17,10 +17,10 @@ import (
 // During a rest, no instance is open, and the voter has the link to itself. The leader rests by the clock,
 // and never waits for the voter. So the clients keep their part of the time, whatever the voter does. The
 // voter's deliveries could not time the proposals, because a busy disk lets them come in lumps, many seconds
-// apart. And a leader that works without a limit between its rests always sees how fast it could decide.
+// apart. And a leader that works at full speed between its rests always sees how fast it could decide.
 //
-// A rest can begin only once the open instances are decided, and a whole window of those may take many seconds.
-// So while it helps a voter, the leader also begins only a burst at a time: what it can decide in burstTime.
+// A rest can begin only once the open instances are decided, and a whole window of those may take many
+// seconds. So while it helps a voter, the leader opens only a burst at a time: what it decides in burstTime.
 //
 // The type comeback finds out whether the rests help. They are only for a voter that has been away. A
 // follower that falls behind while it is in touch is slower than the others, and must not set their pace.
@@ -48,8 +48,8 @@ const (
 	shortestRest = 100 * time.Millisecond
 	// burstTime is longer than a round trip between continents, so that a burst keeps such a link busy.
 	burstTime = 400 * time.Millisecond
-	// longestRest bounds the pause that clients see after a very long message, or a window that was open when
-	// the throttle began. The long rest after a burst fits, even if its last batch makes that half as long again.
+	// longestRest bounds the pause that clients see after a very long message, or after the window that was
+	// open when the throttle began. A long rest takes two burstTimes. The third is for a burst's last batch.
 	longestRest = 3 * burstTime
 )
 
