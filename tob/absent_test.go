@@ -56,14 +56,28 @@ func TestAVoterThatNeedsASnapshotGetsWrites(t *testing.T) {
 	require.Contains(t, a.out(), heldWrite)
 }
 
-// A process whose disk hangs sends no heartbeats, but pulls until its backlog is full.
-func TestAVoterIsFedOnlyOnceItIsHeard(t *testing.T) {
+// A new member sends heartbeats only once it has delivered the configuration that has it.
+func TestAVoterThatHasSentNoHeartbeatIsFed(t *testing.T) {
 	a := newAbsence(t)
-	a.Receive(3, tob.Pull{Next: 1})
-	require.Empty(t, a.out())
-	a.end()
+	a.Restarted(3)
 	a.Receive(3, tob.Pull{Next: 1})
 	require.Len(t, a.out(), 3)
+}
+
+// A process whose disk hangs sends no heartbeats, but pulls until its backlog is full.
+func TestAVoterThatFallsSilentDuringItsComebackIsNotFed(t *testing.T) {
+	a := newAbsence(t)
+	a.deliverMore(1)
+	a.Restarted(3)
+	a.end()
+	a.beats(1, 3, 1)
+	a.beats(1, 3, 2)
+	a.heard = []process.ID{1, 2}
+	a.Receive(3, tob.Pull{Next: 2})
+	require.Empty(t, a.out())
+	a.end()
+	a.Receive(3, tob.Pull{Next: 2})
+	require.Contains(t, a.out(), "p3 UPDATE(L2+1,next=L4)")
 }
 
 func TestAFormerLeaderHoldsNothingBack(t *testing.T) {

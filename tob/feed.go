@@ -62,7 +62,7 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	case f.helps(next):
 		t.fill(f)
 		return
-	case !f.pulled() && t.isAbsent(from): // Its disk may hang. It pulls again once it is heard.
+	case !f.pulled() && t.hasFallenSilent(from):
 		return
 	}
 	if !t.answers(from, next) {

@@ -31,8 +31,8 @@ func bySnapshot() setting {
 	return setting{variant: catalog.Default, link: fullLink, snapshot: 16 << 20}
 }
 
-// downtime is how long the follower is away. With full disks, it must miss more than it can take at once. With
-// a full window, it also loses the seconds for which the open instances have waited in its link.
+// downtime is how long the follower is away. With full disks, it must miss more than it can take at once.
+// With a full window, it also loses the seconds for which the open instances have waited in its link.
 func (s setting) downtime() time.Duration {
 	switch {
 	case s.disk > 0:
