@@ -10,9 +10,6 @@ import (
 	"paxon/sim/tell"
 )
 
-// textOnly begins a row whose arrows the run does not have.
-const textOnly = "**Text only.**"
-
 // nobody is the receiver of a crash or a recovery.
 const nobody = "–"
 
@@ -64,21 +61,22 @@ type comparison struct {
 	last map[string]int64 // By sender: the time at which its last row began.
 }
 
-// compare demands that a run has the arrows of a section's table and no others, in the order of each sender.
-func compare(section string, trace []sim.TraceEvent) error {
+// compare demands that a run has the arrows of a table and no others, in the order of each sender.
+//
+// A row is "arrow | from | to", and stands for one arrow from each sender to each other receiver. A slash
+// separates arrows that follow each other. A row that begins with # is a comment. Lost messages have no row.
+func compare(table string, trace []sim.TraceEvent) error {
 	c := comparison{arrowsOf(trace), map[string]int64{}}
-	_, table, _ := strings.Cut(section, "--- |\n")
-	table, _, _ = strings.Cut(table, "\n\n")
 	for row := range strings.Lines(table) {
-		cells := strings.Split(strings.TrimRight(strings.TrimPrefix(row, "| "), "| \n"), " | ")
-		if len(cells) != 4 {
-			return fmt.Errorf("%q: expected step, arrow, from and to", row)
-		}
-		if strings.HasPrefix(cells[0], textOnly) {
+		if strings.HasPrefix(row, "#") {
 			continue
 		}
-		for n, label := range strings.Split(cells[1], " / ") {
-			if err := c.take(label, cells[2], cells[3], n == 0); err != nil {
+		cells := strings.Split(row, "|")
+		if len(cells) != 3 {
+			return fmt.Errorf("%q: expected arrow, from and to", row)
+		}
+		for n, label := range strings.Split(cells[0], "/") {
+			if err := c.take(strings.TrimSpace(label), cells[1], cells[2], n == 0); err != nil {
 				return fmt.Errorf("%q: %w", row, err)
 			}
 		}

@@ -1,5 +1,5 @@
 // Package flows_test plays the stories of README.md. It draws their runs, and compares their arrows with
-// the tables of that page.
+// the tables in testdata.
 package flows_test
 
 import (
@@ -22,11 +22,13 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "draw the flows anew")
 
-// flow is a story with its section of the page.
+// flow is a story with the table of its arrows.
 type flow struct {
 	teach.Story
-	section string
+	table string
 }
+
+func tableFile(story string) string { return "testdata/" + story + ".txt" }
 
 // flows finds the story of each section that has a picture.
 func flows(t *testing.T) (all []flow) {
@@ -41,7 +43,9 @@ func flows(t *testing.T) (all []flow) {
 			name, _, _ := strings.Cut(rest, ".svg")
 			n := slices.IndexFunc(known, func(s teach.Story) bool { return s.Name == name })
 			require.GreaterOrEqual(t, n, 0, "no story draws %s.svg", name)
-			all = append(all, flow{known[n], section})
+			table, err := os.ReadFile(tableFile(name))
+			require.NoError(t, err)
+			all = append(all, flow{known[n], string(table)})
 		}
 	}
 	return all
@@ -90,18 +94,20 @@ func picture(t *testing.T, trace []sim.TraceEvent, title string) []byte {
 }
 
 func TestFlows(t *testing.T) {
-	var drawn []string
+	var drawn, tables []string
 	for _, f := range flows(t) {
 		file := f.Name + ".svg"
 		drawn = append(drawn, file)
+		tables = append(tables, tableFile(f.Name))
 		t.Run(f.Name, func(t *testing.T) {
 			trace, variant := f.play(t)
 			svg := picture(t, trace, variant)
 			if *rewrite {
 				require.NoError(t, os.WriteFile(file, svg, 0o644))
 			}
-			require.NoError(t, compare(f.section, trace),
-				"if the change is meant, edit README.md or the steps in teach/stories/shelf/%s", f.Name)
+			require.NoError(t, compare(f.table, trace),
+				"if the change is meant, edit %s and README.md, or the steps in teach/stories/shelf/%s",
+				tableFile(f.Name), f.Name)
 			was, err := os.ReadFile(file)
 			require.NoError(t, err)
 			require.True(t, bytes.Equal(was, svg), "%s is out of date: bash .ci/renew", file)
@@ -110,19 +116,23 @@ func TestFlows(t *testing.T) {
 	files, err := filepath.Glob("*.svg")
 	require.NoError(t, err)
 	require.ElementsMatch(t, drawn, files)
+	files, err = filepath.Glob(tableFile("*"))
+	require.NoError(t, err)
+	require.ElementsMatch(t, tables, files)
 }
 
 func TestAWrongTableFails(t *testing.T) {
 	f := flows(t)[0]
 	trace, _ := f.play(t)
+	require.NoError(t, compare(f.table, trace))
 	for _, lie := range [][2]string{
-		{"| Prepare |", "| Accept |"},
-		{"| Accept: X |", "| Accept: Y |"},
-		{"| Prepare |", "| Prepare: X |"},
-		{"| p6 p7 | p1 |", "| p6 | p1 |"},
-		{"| p6 p7 | p1 |", "| p5 p6 p7 | p1 |"},
-		{"| The learners", "| " + textOnly},
+		{"Prepare", "Accept"},
+		{"Accept: X", "Accept: Y"},
+		{"Prepare", "Prepare: X"},
+		{"| p6 p7", "| p6"},
+		{"| p6 p7", "| p5 p6 p7"},
+		{"RESPONSE", "# RESPONSE"},
 	} {
-		require.Error(t, compare(strings.Replace(f.section, lie[0], lie[1], 1), trace), lie[1])
+		require.Error(t, compare(strings.Replace(f.table, lie[0], lie[1], 1), trace), lie[1])
 	}
 }
