@@ -22,10 +22,11 @@ func quoted(t *testing.T, page, begins string) string {
 	return regexp.MustCompile(`(?m)^ {4}`).ReplaceAllString(text, "")
 }
 
-// typed returns the words of a command line of a page.
+// typed returns the words of a command line of a page, without its comment.
 func typed(t *testing.T, page, begins string) []string {
 	t.Helper()
 	line, _, _ := strings.Cut(quoted(t, page, begins), "\n")
+	line, _, _ = strings.Cut(line, " # ")
 	return strings.Fields(line)
 }
 
@@ -157,8 +158,8 @@ func (m machines) restore(t *testing.T, config func(id int) string) {
 			c.environment["PAXON_TO"], c.environment["PAXON_TOKEN"] = "http://10.0.0.1:7201", token
 		}
 		c.put(t, "node.yaml", text)
-		c.put(t, "demo.backup", file)
-		m.paxon(t, id, typed(t, "backup.md", "paxon restore --config node.yaml")[1:]...)
+		c.put(t, "last.backup", file)
+		m.paxon(t, id, typed(t, "recovery.md", "paxon restore --config node.yaml")[1:]...)
 	}
 	for id := 1; id <= 3; id++ {
 		m.container(t, id).start(t)
