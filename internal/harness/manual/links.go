@@ -12,6 +12,10 @@ import (
 var (
 	link     = regexp.MustCompile(`(?m)(?:\]\(|^\[[^\]]+\]: +)([^)\s]+)`)
 	citation = regexp.MustCompile(`docs/[\w/-]+\.md(?:#[\w-]+)?`)
+	// quotation is a heading in quotation marks before its page. In a Go string, the marks are escaped.
+	quotation = regexp.MustCompile(`"([^"\\]+)\\?"\s+(?:in|of)\s+(docs/[\w/-]+\.md)`)
+	// wrap is where a comment or a sum of Go strings goes on in the next line.
+	wrap     = regexp.MustCompile("\n[ \t]*(?://|#)|[\"`] ?\\+\n[ \t]*[\"`]")
 	external = regexp.MustCompile(`^[a-z]+:`)
 	heading  = regexp.MustCompile(`(?m)^#+ +(.*)$`)
 	// unspoken is what an anchor leaves out of its heading: the targets of links, and punctuation.
@@ -25,7 +29,8 @@ type reference struct {
 }
 
 // BrokenLinks describes each reference to a file or a heading that the tree lacks. References are the links
-// of Markdown files, and each path of a page below docs in source, scripts and code blocks.
+// of Markdown files, and each path of a page below docs in source, scripts and code blocks. Such a path
+// names a heading by an anchor, or follows it as in: see "A disk is full" in docs/recovery.md.
 func BrokenLinks(tree fs.FS) ([]string, error) {
 	var all []reference
 	anchors := map[string][]string{}
@@ -52,10 +57,24 @@ func BrokenLinks(tree fs.FS) ([]string, error) {
 	return broken, err
 }
 
+// citations lists the paths of pages in a text, and then the headings that it quotes.
 func citations(file, text string) (all []reference) {
 	for _, at := range citation.FindAllStringIndex(text, -1) {
 		to, anchor, _ := strings.Cut(text[at[0]:at[1]], "#")
 		all = append(all, reference{placeOf(file, text, at[0]), to, anchor})
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return append(all, quotations(file, text)...)
+}
+
+func quotations(file, text string) (all []reference) {
+	text = wrap.ReplaceAllString(text, "\n") // The lines keep their numbers.
+	for _, at := range quotation.FindAllStringSubmatchIndex(text, -1) {
+		words := strings.Fields(text[at[2]:at[3]])
+		anchor := anchorOf(strings.Join(words, " "))
+		all = append(all, reference{placeOf(file, text, at[0]), text[at[4]:at[5]], anchor})
 	}
 	return all
 }
@@ -84,11 +103,16 @@ func (p page) links(file string) (all []reference) {
 func (p page) anchors() (all []string) {
 	seen := map[string]int{}
 	for _, h := range heading.FindAllStringSubmatch(p.prose, -1) {
-		name := strings.ReplaceAll(unspoken.ReplaceAllString(strings.ToLower(h[1]), ""), " ", "-")
+		name := anchorOf(h[1])
 		if seen[name]++; seen[name] > 1 {
 			name = fmt.Sprintf("%s-%d", name, seen[name]-1)
 		}
 		all = append(all, name)
 	}
 	return all
+}
+
+func anchorOf(title string) string {
+	spoken := unspoken.ReplaceAllString(strings.ToLower(title), "")
+	return strings.ReplaceAll(spoken, " ", "-")
 }

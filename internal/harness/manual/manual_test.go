@@ -47,6 +47,28 @@ func TestBrokenLinks(t *testing.T) {
 	}, broken)
 }
 
+func TestQuotedHeadings(t *testing.T) {
+	const folder = "docs/"
+	for name, form := range map[string]string{
+		"raw string":      `´see "Disks, %s" in DOCS/a.md´`,
+		"escaped":         `"see \"Disks, %s\" in DOCS/a.md"`,
+		"after a quote":   `// Look for "failed" in the log, and "Disks, %s" of DOCS/a.md.`,
+		"wrapped heading": `"see \"Disks, "+` + "\n\t" + `"%s\" in DOCS/a.md"`,
+		"wrapped path":    `"see \"Disks, %s\" in " +` + "\n\t" + `"DOCS/a.md"`,
+		"wrapped comment": "// See \"Disks,\n\t// %s\" in\n\t// DOCS/a.md.",
+		"wrapped script":  "# See \"Disks,\n  # %s\" in DOCS/a.md.",
+	} {
+		broken, err := manual.BrokenLinks(fstest.MapFS{
+			folder + "a.md": file("## Disks, full"),
+			"right.go":      file(fmt.Sprintf(form, "full")),
+			"wrong.go":      file("package p", fmt.Sprintf(form, "slow")),
+		})
+		require.NoError(t, err)
+		want := "wrong.go:2: " + folder + "a.md has no heading #disks-slow: expected one of disks-full"
+		require.Equal(t, []string{want}, broken, name)
+	}
+}
+
 func TestCommandLines(t *testing.T) {
 	all, err := manual.CommandLines(fstest.MapFS{"a.md": file(
 		"Run ´paxon sim",
