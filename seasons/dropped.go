@@ -15,6 +15,9 @@ import (
 
 // This file finds a season whose part never runs, because another season replaces it or decides without it.
 // It calls no constructor. Seasons declare what they replace, and Build shows the rest.
+//
+// Compose does not reorder the seasons to save a lost wrapper. A directory may have run the variant without
+// that wrapper, which could misread its data.
 
 // Dropped returns an error if Compose has found that the part of a season never runs. The error matches
 // ErrUnsound, and Check returns it too.
