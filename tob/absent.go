@@ -27,7 +27,9 @@ func (t *TOB) isAbsent(p process.ID) bool { return t.mustPull(p) && !t.hears(p) 
 // hasFallenSilent reports whether a process is absent in the middle of its comeback. Its disk hangs, and a
 // feed would only take the link from the clients. Other absent processes are fed if they pull, because a new
 // member sends no heartbeat before it has caught up.
-func (t *TOB) hasFallenSilent(p process.ID) bool { return t.peer(p).comeback.Value.moves && t.isAbsent(p) }
+func (t *TOB) hasFallenSilent(p process.ID) bool {
+	return t.peer(p).comeback.Value.moves && t.isAbsent(p)
+}
 
 // mustPull reports whether a process lacks more than an UPDATE, and would pull that from this one.
 func (t *TOB) mustPull(p process.ID) bool {
