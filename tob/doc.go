@@ -64,7 +64,7 @@
 //	How does a process catch up over a full link?               feed.go, source.go, catchup.go
 //	Does a process take part in new instances?                  pace.go
 //	When does a batch wait though the window has room?          pacing.go
-//	How does a voter catch up under a full load?                throttle.go, comeback.go, absent.go
+//	How does a voter catch up under a full load?                throttle.go, comeback.go, hold.go
 //	How does a process skip instances that were dropped?        install.go
 //	When may history be dropped?                                checkpoint.go, history.go
 //	How do the members change?                                  package members, members_*.go

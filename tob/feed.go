@@ -34,7 +34,7 @@ type feed struct {
 	pipe    *retransmit.Pipe
 	flight  []fed
 	room    int               // For so many in flight. It grows with each that helps.
-	end     register.Instance // The first instance that was not sent.
+	end     register.Instance // The first instance that was not sent, 0 before the PULL (hold.go).
 	until   register.Instance // The feed ends before this instance. While that is 0, it holds WRITEs back.
 	reading bool
 }

@@ -110,7 +110,7 @@ func (t *TOB) countRest() {
 }
 
 // measureBurst follows a time of work. A measurement lasts for burstTime, or until a decision if that takes
-// longer. The burst never shrinks, because a short burst would itself make the next measurement lower.
+// longer. The highest one counts, because a short burst would itself make the next measurement lower.
 func (s *throttle) measureBurst(passed time.Duration) {
 	s.worked += passed
 	if decided := s.odometer.last.bytes - s.from; s.worked >= burstTime && decided > 0 {
