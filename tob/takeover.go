@@ -63,7 +63,11 @@ func (t *TOB) pullUrgently(from process.ID) {
 }
 
 // Expects reports whether this process waits for a decision. A message that it has broadcast is not
-// delivered yet, or an instance that has begun.
+// delivered yet, or an instance that has begun. A process that lacks what its leader has dropped waits for a
+// snapshot instead, and a quicker leader would not help it.
 func (t *TOB) Expects() bool {
+	if o := t.peers[t.leader]; o != nil && o.first > t.next {
+		return false
+	}
 	return t.pool.Own.Messages > 0 || t.delivers && max(t.highest, t.Consensus.Highest()) >= t.next
 }

@@ -55,3 +55,14 @@ func TestExpects(t *testing.T) {
 	e.broadcast("b")
 	require.True(t, e.Expects())
 }
+
+// It would doubt its leader until it has a snapshot, and make all followers probe each other meanwhile.
+func TestAProcessExpectsNothingThatItsLeaderHasDropped(t *testing.T) {
+	e := newEnd(t)
+	e.lead(2)
+	e.broadcast("a")
+	e.Receive(3, tob.Update{First: 5, Next: 9})
+	require.True(t, e.Expects(), "p3 does not lead")
+	e.Receive(2, tob.Update{First: 5, Next: 9})
+	require.False(t, e.Expects())
+}
