@@ -106,6 +106,18 @@ func TestCU1HoldsWithAFullWindow(t *testing.T) {
 	setting{variant: v, link: link, callers: 16, message: 1e6}.check(t, "long messages")
 }
 
+// The open WRITEs would take five seconds on its link. On real TCP, whose young connection gets a twentieth
+// of a full link, even a few of them would keep the feed waiting for that long.
+func TestNoWritesPrecedeTheFeedOfARestartedVoter(t *testing.T) {
+	setting{variant: catalog.Default, link: 50e6, callers: 160}.play(t, func(c *scene) {
+		c.restart(2 * time.Second)
+		_, before := c.Node(late).Bounds()
+		c.pass(time.Second)
+		_, after := c.Node(late).Bounds()
+		require.Greater(c.t, after, before)
+	})
+}
+
 func TestCU1FailsWithoutTheThrottle(t *testing.T) {
 	const v = catalog.Default
 	for _, s := range []setting{fullLinks(v), fullDisks(v), bySnapshot()} {
