@@ -4,8 +4,8 @@ go 1.27.0
 
 require (
 	github.com/andybalholm/brotli v1.4.0
-	github.com/chromedp/cdproto v0.162.8
-	github.com/chromedp/chromedp v0.25.0
+	github.com/chromedp/cdproto v0.162.10
+	github.com/chromedp/chromedp v0.25.2
 	github.com/stretchr/testify v1.12.1
 	paxon v0.0.0
 )
