@@ -135,11 +135,16 @@ func (w worker) Sync(done func()) {
 }
 
 func (w worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
+	ctx, cancel := context.WithCancelCause(w.stopped)
+	w.cancelFetch = cancel
 	w.fetch(from, b, done, func() error {
-		return w.dial(w.stopped, from, func(conn net.Conn) error {
-			return w.images.Fetch(w.stopped, conn, b)
-		})
+		defer cancel(nil)
+		return w.dial(ctx, from, func(conn net.Conn) error { return w.images.Fetch(ctx, conn, b) })
 	})
+}
+
+func (w worker) CancelFetch() {
+	w.cancelFetch(errors.New("the peer has fallen silent, so another one will be asked"))
 }
 
 // fetch runs a transfer, and logs it. A failure is told after a pause.

@@ -115,6 +115,7 @@ func (h *hunt) slowDown() {
 		for w := range most[p] {
 			most[p][w] = time.Millisecond + h.within(40*time.Millisecond)*time.Duration(h.Random.IntN(5)/4)
 		}
+		most[p][rig.GiveUp] *= 10 // A long wait lets the replica itself leave a peer that is down.
 	}
 	fragile := h.Random.IntN(3) == 0
 	h.restoring = func(p process.ID) {

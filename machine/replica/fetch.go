@@ -101,6 +101,16 @@ func (p *Part) lends(q *peer, least register.Instance) bool {
 	return q.up > 0 && q.stuck < p.silence && q.report.Applied >= max(least, q.report.First)
 }
 
+// lenders returns the peers that can write an image with at least this Next.
+func (p *Part) lenders(least register.Instance) (able []process.ID) {
+	for _, q := range p.peers {
+		if p.lends(q, least) {
+			able = append(able, q.id)
+		}
+	}
+	return able
+}
+
 // lags is omega.Hooks.Lags. A leader that waits for an image would stall all processes during the transfer.
 func (p *Part) lags(behind process.ID) bool {
 	q := p.peer(behind)
@@ -116,12 +126,7 @@ func (p *Part) want(v view) {
 	if p.busy || least <= v.image.Next {
 		return
 	}
-	var able []process.ID
-	for _, q := range p.peers {
-		if p.lends(q, least) {
-			able = append(able, q.id)
-		}
-	}
+	able := p.lenders(least)
 	leader, _ := p.tob.Leader.Leader()
 	switch i := slices.Index(able, p.source.id); {
 	case len(able) == 0:
@@ -160,13 +165,7 @@ func (p *Part) onBase(q *peer, m Base) {
 	if least := p.needs(v); p.busy || least <= v.image.Next || m.Image.Next < least {
 		return
 	}
-	p.busy = true
-	p.worker.Fetch(q.id, m.Image, func(ok bool) {
-		if !ok {
-			p.source.failures = min(p.source.failures+1, maxFailures)
-		}
-		p.idle()
-	})
+	p.fetch(q.id, m.Image)
 }
 
 // install makes the broadcast skip to an image that is durable here.

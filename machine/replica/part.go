@@ -27,6 +27,8 @@ type Worker interface {
 	Sync(done func())
 	// Fetch copies an image from a peer. With ok, the image is whole and durable.
 	Fetch(from process.ID, b state.Base, done func(ok bool))
+	// CancelFetch makes the last Fetch fail soon, unless it has the whole image.
+	CancelFetch()
 	// Fetched counts the bytes that all fetches have received.
 	Fetched() int64
 	// Checkpoint is state.CheckpointOf. Without ok, the image was damaged.
@@ -78,6 +80,7 @@ type Part struct {
 	pause     pause
 	trials    trials
 	source    source
+	transfer  transfer
 	keeping   keeping
 	stances   stances
 	office    office
@@ -216,6 +219,7 @@ func (p *Part) tick() {
 	if p.byzantine != nil {
 		p.tickWarily(v)
 	} else {
+		p.watchTransfer(v)
 		p.want(v)
 	}
 	p.sendAll(Report{

@@ -115,10 +115,12 @@ func (w *worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
 	w.net.Send(from, Fetch{b})
 	w.later(GiveUp, func() {
 		if w.fetch == f {
-			w.onImage(Image{Base: b, Damaged: true})
+			w.CancelFetch()
 		}
 	})
 }
+
+func (w *worker) CancelFetch() { w.onImage(Image{Base: w.image, Damaged: true}) }
 
 func (w *worker) Restarted(process.ID) {}
 

@@ -1,0 +1,81 @@
+package machine_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/sirupsen/logrus"
+	logged "github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+// fetching runs a test while p3 has begun to fetch a snapshot that takes ten seconds. Sources returns the peer of
+// each fetch so far.
+func fetching(t *testing.T, test func(c *cluster, sources func() []process.ID)) {
+	t.Helper()
+	logger, log := logged.NewNullLogger()
+	prepare := func(config *machine.Config, _ *counter) {
+		if config.Node.Process == 3 {
+			config.Node.Logger = logger
+		}
+	}
+	unlimited := func(process.ID) (up, down int64) { return 0, 0 }
+	run(t, nodetest.Config{Bandwidth: unlimited}, prepare, func(c *cluster) {
+		c.do(c.at[1], strings.Repeat("a", 500_000), 1)
+		c.truncate(1, 2, 3)
+		c.Limit(3, 0, 400_000)
+		c.empty(3)
+		test(c, func() []process.ID { return sourcesIn(log.AllEntries()) })
+	})
+}
+
+func sourcesIn(log []*logrus.Entry) (sources []process.ID) {
+	for _, e := range log {
+		if e.Message == "fetching a snapshot" {
+			sources = append(sources, map[any]process.ID{"p1": 1, "p2": 2}[e.Data["peer"]])
+		}
+	}
+	return sources
+}
+
+// The connection itself would fail only after Config.Silence, which is 30 s.
+func TestAReplicaLeavesASenderThatIsCutOff(t *testing.T) {
+	fetching(t, func(c *cluster, sources func() []process.ID) {
+		c.pass(2 * time.Second)
+		require.Equal(c.t, []process.ID{2}, sources())
+		c.Isolate(2)
+		c.pass(20 * time.Second) // The link still carries the bytes that p2 has queued.
+		require.Positive(c.t, c.status(3).Fetched)
+		require.Equal(c.t, []process.ID{2, 1}, sources())
+	})
+}
+
+func TestAShortPauseOfTheSenderWastesNoTransfer(t *testing.T) {
+	fetching(t, func(c *cluster, sources func() []process.ID) {
+		c.pass(7 * time.Second)
+		c.Isolate(2)
+		c.pass(4 * time.Second)
+		c.Heal()
+		c.pass(10 * time.Second)
+		require.Positive(c.t, c.status(3).Fetched)
+		require.NotContains(c.t, sources(), process.ID(1))
+	})
+}
+
+func TestAReplicaStaysWithItsOnlySender(t *testing.T) {
+	fetching(t, func(c *cluster, sources func() []process.ID) {
+		c.pass(2 * time.Second)
+		c.Isolate(3)
+		c.pass(10 * time.Second)
+		require.Empty(c.t, c.warnings(3)["fetch"])
+		c.Heal()
+		c.pass(15 * time.Second)
+		require.Positive(c.t, c.status(3).Fetched)
+		require.Equal(c.t, []process.ID{2}, sources())
+	})
+}
