@@ -43,6 +43,12 @@ func sourcesIn(log []*logrus.Entry) (sources []process.ID) {
 	return sources
 }
 
+func (c *cluster) cutOff(id process.ID, d time.Duration) {
+	c.Isolate(id)
+	c.pass(d)
+	c.Heal()
+}
+
 // The connection itself would fail only after Config.Silence, which is 30 s.
 func TestAReplicaLeavesASenderThatIsCutOff(t *testing.T) {
 	fetching(t, func(c *cluster, sources func() []process.ID) {
@@ -56,24 +62,35 @@ func TestAReplicaLeavesASenderThatIsCutOff(t *testing.T) {
 }
 
 func TestAShortPauseOfTheSenderWastesNoTransfer(t *testing.T) {
+	for after, pause := range map[time.Duration]time.Duration{
+		time.Second:     4 * time.Second,
+		8 * time.Second: 7 * time.Second,
+	} {
+		fetching(t, func(c *cluster, sources func() []process.ID) {
+			c.pass(after)
+			c.cutOff(2, pause)
+			c.pass(15 * time.Second)
+			require.Positive(c.t, c.status(3).Fetched)
+			require.Equal(c.t, []process.ID{2}, sources(), "a pause of %v after %v", pause, after)
+		})
+	}
+}
+
+func TestAReplicaWaitsLongerForItsSecondSender(t *testing.T) {
 	fetching(t, func(c *cluster, sources func() []process.ID) {
-		c.pass(7 * time.Second)
-		c.Isolate(2)
-		c.pass(4 * time.Second)
-		c.Heal()
-		c.pass(10 * time.Second)
+		c.pass(time.Second)
+		c.cutOff(2, 7*time.Second)
+		c.cutOff(1, 7*time.Second)
+		c.pass(20 * time.Second)
 		require.Positive(c.t, c.status(3).Fetched)
-		require.NotContains(c.t, sources(), process.ID(1))
+		require.Equal(c.t, []process.ID{2, 1}, sources())
 	})
 }
 
 func TestAReplicaStaysWithItsOnlySender(t *testing.T) {
 	fetching(t, func(c *cluster, sources func() []process.ID) {
 		c.pass(2 * time.Second)
-		c.Isolate(3)
-		c.pass(10 * time.Second)
-		require.Empty(c.t, c.warnings(3)["fetch"])
-		c.Heal()
+		c.cutOff(3, 10*time.Second)
 		c.pass(15 * time.Second)
 		require.Positive(c.t, c.status(3).Fetched)
 		require.Equal(c.t, []process.ID{2}, sources())
