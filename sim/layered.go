@@ -29,6 +29,10 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 	}
 	limits := r.limits()
 	limits.ClientIdle = r.leastIdle() + limits.ClientIdle/6 // An absence often outlasts a client.
+	if c.Processes >= 5 {
+		// All replicas repeat an expired entry, so five already have the queue that leastIdle describes.
+		limits.ClientIdle = max(limits.ClientIdle, 2*uint64(c.Processes))
+	}
 	limits.ClientIdle = r.plan.fairIdle(c.Processes, limits)
 	r.plan.trust.layered(&limits)
 	r.prepare(r, limits, trace)

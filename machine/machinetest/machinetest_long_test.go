@@ -78,7 +78,7 @@ func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
 	}
 }
 
-func TestFindingsOfByzantineMachines(t *testing.T) {
+func TestFindingsOfTheHunt(t *testing.T) {
 	const leaderless = "byzantine=leaderless+fall"
 	for _, f := range []struct {
 		what, variant    string
@@ -91,6 +91,7 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
 		{"the queue outlasts its clients", "byzantine", 7, 2, sim.MixedLinks, []uint64{1798652857000653}},
 		{"so does that of few processes", "byzantine+fall", 5, 0, sim.MixedLinks, []uint64{10017}},
+		{"also without liars", "fall+spring+summer", 5, 0, sim.MixedLinks, []uint64{1799432635003869}},
 		{"a checkpoint awaits a catch-up", leaderless, 11, 2, sim.MixedLinks, []uint64{1798674567001133}},
 	} {
 		v, err := catalog.ByName(f.variant)
