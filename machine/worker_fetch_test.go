@@ -14,8 +14,8 @@ import (
 	"paxon/process"
 )
 
-// fetching runs a test while p3 has begun to fetch a snapshot that takes ten seconds. Sources returns the peer of
-// each fetch so far.
+// fetching runs a test while p3 has begun to fetch a snapshot that takes ten seconds. Sources returns
+// the peer of each fetch so far.
 func fetching(t *testing.T, test func(c *cluster, sources func() []process.ID)) {
 	t.Helper()
 	logger, log := logged.NewNullLogger()

@@ -5,8 +5,8 @@ import (
 	"paxon/process"
 )
 
-// transfer follows the fetches of an image, to leave a peer that has frozen or lost its machine. The connection
-// to such a peer fails only after Config.Silence, and this replica applies nothing meanwhile.
+// transfer follows the fetches of an image, to leave a peer that has frozen or lost its machine. The
+// connection to such a peer fails only after Config.Silence, and this replica applies nothing meanwhile.
 //
 // Another peer has another image, so all that was fetched is then lost. Therefore the replica first waits for
 // as long as it has fetched so far, from any peer. That wait doubles with each peer that it leaves.
@@ -17,7 +17,7 @@ type transfer struct {
 	silent  int        // In so many of the last ones, the peer was down and sent no bytes.
 }
 
-// leastWait divides Config.Silence. A shorter pause of a peer cancels no fetch, because the next peer may be slower.
+// A pause below Config.Silence / leastWait cancels no fetch, because the next peer may be slower.
 const leastWait = 6
 
 // fetch copies an image from a peer.
