@@ -87,10 +87,14 @@ func TestAReplicaWaitsLongerForItsSecondSender(t *testing.T) {
 	})
 }
 
-func TestAReplicaStaysWithItsOnlySender(t *testing.T) {
+// After its own absence, p3 hears p1 before p2.
+func TestAReplicaThatWasCutOffStaysWithItsSender(t *testing.T) {
 	fetching(t, func(c *cluster, sources func() []process.ID) {
 		c.pass(2 * time.Second)
 		c.cutOff(3, 10*time.Second)
+		c.Cut(2, 3)
+		c.pass(3 * time.Second)
+		c.Heal()
 		c.pass(15 * time.Second)
 		require.Positive(c.t, c.status(3).Fetched)
 		require.Equal(c.t, []process.ID{2}, sources())

@@ -37,7 +37,8 @@ func (p *Part) fetch(from process.ID, image state.Base) {
 	})
 }
 
-// watchTransfer cancels a fetch whose peer has been silent for too long, if another peer can lend an image.
+// watchTransfer cancels a fetch whose peer has been silent for too long. Silence counts only while another
+// peer can lend an image, because otherwise this process may be the one that is cut off.
 func (p *Part) watchTransfer(v view) {
 	t := &p.transfer
 	if t.from == 0 {
@@ -46,12 +47,13 @@ func (p *Part) watchTransfer(v view) {
 	t.lasted++
 	t.silent++
 	fetched := p.worker.Fetched()
-	if q := p.peer(t.from); fetched != t.fetched || q != nil && q.up > 0 {
-		t.fetched = fetched
+	q := p.peer(t.from)
+	heard := fetched != t.fetched || q != nil && q.up > 0
+	t.fetched = fetched
+	if least := p.needs(v); heard || least == 0 || len(p.lenders(least)) == 0 {
 		t.silent = 0
 	}
-	wait := max(t.lasted-t.silent, p.silence/leastWait)
-	if least := p.needs(v); t.silent > wait && least > 0 && len(p.lenders(least)) > 0 {
+	if t.silent > max(t.lasted-t.silent, p.silence/leastWait) {
 		t.from = 0
 		p.worker.CancelFetch()
 	}
