@@ -3,11 +3,13 @@
 package bench
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -75,4 +77,37 @@ func TestRunSeesDeath(t *testing.T) {
 	c.Program = []string{filepath.Join(t.TempDir(), "missing")}
 	_, err := smallRun(t.Context(), t, c)
 	require.ErrorIs(t, err, os.ErrNotExist)
+}
+
+func TestRunKeepsGoing(t *testing.T) {
+	s := Setting{Processes: 1, Size: 16, Outstanding: 1}
+	c := Config{Settings: []Setting{s}, Duration: time.Millisecond, Repeat: 2, KeepGoing: true}
+	c.Program = []string{ // Only its first start fails.
+		"sh", "-c", `mkdir "$0" 2>/dev/null && exit 3; exec "$1"`,
+		filepath.Join(t.TempDir(), "once"), os.Args[0],
+	}
+	r, err := smallRun(t.Context(), t, c)
+	require.ErrorContains(t, err, "exit status 3")
+	require.Len(t, r.Points[0].Repetitions, 1)
+	require.Equal(t, 2, r.Points[0].Repetitions[0].Round)
+	require.Contains(t, tableOf(t, r), "Round 1 failed: ")
+}
+
+// An interruption keeps the repetitions that were finished, and leaves out the points without one.
+func TestRunKeepsWhatWasMeasured(t *testing.T) {
+	s := Setting{Processes: 1, Size: 16, Outstanding: 1}
+	c := Config{Settings: []Setting{s, s}, Duration: time.Millisecond, Repeat: 3, Prepare: true}
+	c.Settings[0].Storage = DefaultStorage
+	ctx, cancel := context.WithCancel(t.Context())
+	c.Progress = func(done, _ int, next Setting) {
+		if done == 1 {
+			assert.Equal(t, TunedStorage, next.Storage)
+			cancel()
+		}
+	}
+	r, err := smallRun(ctx, t, c)
+	require.ErrorIs(t, err, context.Canceled)
+	require.Len(t, r.Points, 1)
+	require.Equal(t, DefaultStorage, r.Points[0].Storage)
+	require.Contains(t, tableOf(t, r), "5 of its repetitions have no result")
 }

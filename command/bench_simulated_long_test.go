@@ -3,6 +3,8 @@
 package command
 
 import (
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -45,4 +47,23 @@ func TestASimulationUsesOrRefusesEachFlag(t *testing.T) {
 			assert.Contains(t, r.stderr, "--simulated and --"+f.Name+": expected one of them")
 		}
 	})
+}
+
+func TestEachSimulatedOutputSaysSo(t *testing.T) {
+	dir := t.TempDir()
+	r := paxon(t, "", append(strings.Fields("bench --simulated --curve --bandwidth 100Mbit --size 1024 "+
+		"--fsync off --duration 50ms --warm-up 20ms --no-title --width 5 --plots"), dir,
+		"--json", filepath.Join(dir, "points.ndjson"))...)
+	require.Zero(t, r.status, r.stderr)
+	for _, want := range []string{
+		"simulated messages/s", "busiest process, simulated", "rate=1000 ", "rate=16000 ", "p1 uplink, 100 %",
+		"the offered rate: follows from the assumed costs", "assumed costs: wake 36µs",
+	} {
+		assert.Contains(t, r.stdout, want)
+	}
+	for _, name := range []string{"points.ndjson", "curve.csv", "latency-by-rate.csv"} {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		require.NoError(t, err)
+		assert.Contains(t, string(text), "simulated", name)
+	}
 }

@@ -3,6 +3,7 @@
 package command
 
 import (
+	"bytes"
 	"encoding/json"
 	"regexp"
 	"strings"
@@ -11,8 +12,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
+	"paxon/bench"
+	"paxon/command/internal/benchcmd"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
+	"paxon/command/internal/torturecmd"
+	"paxon/seasons/catalog"
 )
 
 // The costs are those of the least number that a variant takes.
@@ -72,4 +77,48 @@ func TestNameOfTheProgram(t *testing.T) {
 	require.Contains(t, r.stderr, ": leave one of them out\n")
 	help := strings.Join(strings.Fields(ballot(t, "sim", "--help").stdout), " ")
 	require.Contains(t, help, ", pair, or several seasons joined by +; ")
+}
+
+// All variants are those that take the number of processes, and the others are told of.
+func TestAllVariantsThatTakeTheNumber(t *testing.T) {
+	const votes = "ballot: skipped: weighted=2.1.1.1 refuses 3 processes: votes for 4 processes, and 3 " +
+		"of them: expected a number for each: expected --processes 4; so do 7 variants that add seasons to " +
+		"it\n"
+	const pair = "ballot: skipped: pair refuses 3 processes: 3 is none of its numbers: expected " +
+		"--processes 1 to 2; so do 11 variants that add seasons to it\n"
+	r := ballot(t, "sim", "--variant", "all")
+	require.Zero(t, r.status, r.stderr)
+	require.Equal(t, votes+pair, r.stderr)
+	require.NotContains(t, r.stdout, "weighted")
+
+	var notes bytes.Buffer
+	program := ballotProgram(t)
+	variants, _, err := torturecmd.Options{
+		Program: program, Variant: cli.Everything, Processes: 3, Clients: 1, Histories: 1,
+		Faults: cli.Everything, Network: torturecmd.Proxies, Duration: 1, Settle: 1, Check: 1,
+	}.Plan(&notes)
+	require.NoError(t, err)
+	require.Len(t, variants, len(catalog.Names())+len(catalog.Family()))
+	require.Equal(t, votes+pair, notes.String())
+
+	notes.Reset()
+	measured := benchcmd.Options{
+		Program: program, Fsync: "on", Bench: bench.Config{Catalog: program.Catalog, Duration: 1, Repeat: 1},
+		Dimensions: bench.Dimensions{
+			Processes: []int{3, 4}, Variants: []string{cli.Everything}, Sizes: []int{bench.MinSize},
+			Outstandings: []int{1}, Catalog: program.Catalog,
+		},
+	}
+	require.NoError(t, measured.Plan(t.Context(), &notes))
+	require.True(t, strings.HasPrefix(notes.String(), votes+pair), notes.String())
+	for _, s := range measured.Bench.Settings {
+		require.NotContains(t, s.Variant, "pair")
+		require.False(t, s.Processes == 3 && strings.Contains(s.Variant, "weighted"), s.Variant)
+	}
+	require.Len(t, measured.Bench.Settings, 2*len(catalog.Names())+4) // Votes with Spring and Fall, or not.
+
+	r = ballot(t, "sim", "--variant", "all", "--processes", "4")
+	require.Zero(t, r.status, r.stderr)
+	require.Contains(t, r.stdout, "│ fall+spring+weighted=2.1.1.1 ")
+	require.NotContains(t, r.stderr, "weighted")
 }

@@ -66,3 +66,15 @@ func TestMembersChangeUnderLoad(t *testing.T) {
 		require.Equal(t, acknowledged, payloadsOf(t, c.Node(id), last))
 	}
 }
+
+func TestMemberThatWasAwayMeetsOnlyStrangers(t *testing.T) {
+	t.Parallel()
+	c := nodetest.New(t, nodetest.Config{Spares: 2})
+	c.Stop(3)
+	c.Start(4, 5)
+	mustEdit(t, c.Node(1), adding([]process.ID{4, 5}, 1, 2))
+	require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
+	c.Stop(5)
+	c.Start(3)
+	c.AwaitDelivered(c.Broadcast(3, []byte("needs p3 and p4")), 4)
+}

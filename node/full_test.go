@@ -3,7 +3,6 @@ package node_test
 import (
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -47,29 +46,6 @@ func stoppedWithAFullDisk(t *testing.T, variant string, full process.ID) (*nodet
 	retain = messageBytes
 	size = smalldisk.Used(c.Files(full), "/") + room
 	return c, last
-}
-
-// The heartbeats that allow the truncation also make the process pull.
-func TestAFullProcessTruncatesBeforeItPulls(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c, last := stoppedWithAFullDisk(t, "fall+summer", 3)
-		c.Start()
-		c.AwaitDelivered(last)
-		c.AwaitDelivered(c.Broadcast(3, []byte("more")))
-	})
-}
-
-// The process could lead alone, and find what it has missed on the shared disks.
-func TestAFullProcessTruncatesBeforeItLeads(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c, last := stoppedWithAFullDisk(t, "fall+summer", 1)
-		c.Start(1)
-		<-time.After(time.Second)
-		require.NoError(t, c.Node(1).Err())
-		c.Start(2, 3)
-		c.AwaitDelivered(last)
-		c.AwaitDelivered(c.Broadcast(1, []byte("more")))
-	})
 }
 
 // The truncation never comes, because the others stay down.

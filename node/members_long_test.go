@@ -23,3 +23,18 @@ func TestARemovalThatWouldLeaveNoMajorityIsRefused(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []process.ID{1, 2}, c.settled())
 }
+
+// The newcomer p4 never runs.
+func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
+	for _, e := range []Edit{{Cancel: true}, {Remove: []process.ID{4}}} {
+		c := newRegistersCluster(t, nil)
+		_, err := c.running[1].Edit(c.ctx, Edit{
+			Add: []process.ID{4}, Remove: []process.ID{3},
+			Addresses: map[process.ID]string{4: c.relays[4].Address()},
+		})
+		require.NoError(t, err)
+		_, err = c.running[1].Edit(c.ctx, e)
+		require.NoError(t, err)
+		require.Equal(t, c.members, c.settled())
+	}
+}

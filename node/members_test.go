@@ -81,21 +81,6 @@ func (c *registersCluster) leaveTheProcessor() {
 	require.NoError(c.t, wait.For(c.ctx, time.Millisecond))
 }
 
-// The newcomer p4 never runs.
-func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
-	for _, e := range []Edit{{Cancel: true}, {Remove: []process.ID{4}}} {
-		c := newRegistersCluster(t, nil)
-		_, err := c.running[1].Edit(c.ctx, Edit{
-			Add: []process.ID{4}, Remove: []process.ID{3},
-			Addresses: map[process.ID]string{4: c.relays[4].Address()},
-		})
-		require.NoError(t, err)
-		_, err = c.running[1].Edit(c.ctx, e)
-		require.NoError(t, err)
-		require.Equal(t, c.members, c.settled())
-	}
-}
-
 // An edit has stored the addresses of all. Then p2 moves while p3 is down, and only its own file says so.
 func TestAnAcceptorMovesWithoutAQuorum(t *testing.T) {
 	c := newRegistersCluster(t, nil)

@@ -5,6 +5,7 @@ package node
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -46,4 +47,46 @@ func TestSummer(t *testing.T) {
 			require.Equal(t, "at last", c.payloads(1, 6)[5])
 		})
 	}
+}
+
+// The blocks that p3 lacks are dropped. It returns alone, decides nothing, and reports why.
+func TestSharedDisksHaveALimit(t *testing.T) {
+	t.Parallel()
+	paths := shareDisks(t, 1)
+	c := newCluster(t, 3, "fall+summer", func(c *Config) {
+		c.Disks, c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = paths, 100, 100, 2
+	})
+	c.open(1, 2)
+	for dropped := false; !dropped; {
+		last := c.broadcast(1, "early")[0]
+		require.Less(t, int(last.Instance), 1000, "the disk keeps all blocks")
+		blocks, err := filepath.Glob(filepath.Join(paths[0], "p[12]", "[0-9]*"))
+		require.NoError(t, err)
+		dropped = len(blocks) < int(last.Instance)-10
+		c.until(2, func(s Status) bool { return s.NextBatch > last.Instance })
+	}
+	c.close(1, 2)
+	c.open(3)
+	c.until(3, func(s Status) bool { return s.LeftBehind > 0 && s.Leader == 3 })
+	require.EqualValues(t, 1, c.status(3).NextBatch)
+	require.ErrorContains(t, c.nodes[3].Ready(c.ctx), "cannot catch up")
+}
+
+// p1 runs alone, drops its history, and stays down. The others find all instances on the disks.
+func TestSharedDisksKeepWhatOneProcessAloneHas(t *testing.T) {
+	t.Parallel()
+	paths := shareDisks(t, 1)
+	c := newCluster(t, 3, "fall+summer", func(c *Config) {
+		if c.Disks = paths; c.Process == 1 {
+			c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = 100, 100, 2
+		}
+	})
+	c.open(1)
+	for c.status(1).FirstBatch < 20 {
+		c.broadcast(1, "early")
+	}
+	last := c.broadcast(1, "after the truncation", "last")[1]
+	c.close(1)
+	c.open(2, 3)
+	require.Greater(t, c.broadcast(3, "without p1")[0].Instance, last.Instance)
 }

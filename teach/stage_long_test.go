@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/teach"
+	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 
@@ -47,5 +48,18 @@ func TestEveryCompositionHasAStage(t *testing.T) {
 		}
 		assert.True(t, lit, "%s has a running line", name)
 		assert.True(t, shown, "%s has a table: %s", name, d.Sentence)
+	}
+}
+
+func TestAResponseEndsWhatAClientWants(t *testing.T) {
+	for _, variant := range []string{"fast+roles=c.p.a.a.a.a.l.l", "roles=c.p.a.a.a.a.l.l"} {
+		d := open(t, variant+" all", "all elect p2", "...")
+		for _, value := range []string{"X", "Y", "X"} {
+			d.orders("p1 broadcasts " + value)
+			require.Equal(t, scene.Fact{Text: "wants", Values: []string{value}}, d.Stage.Nodes[0].Facts[0])
+			d.orders("...")
+			require.Equal(t, scene.Fact{Text: "done", Values: []string{value}, Final: true},
+				d.Stage.Nodes[0].Facts[0], variant)
+		}
 	}
 }

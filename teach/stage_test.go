@@ -214,16 +214,3 @@ func TestCompositionsHaveGroups(t *testing.T) {
 		require.NotEmpty(t, c.Text, c.Name)
 	}
 }
-
-func TestAResponseEndsWhatAClientWants(t *testing.T) {
-	for _, variant := range []string{"fast+roles=c.p.a.a.a.a.l.l", "roles=c.p.a.a.a.a.l.l"} {
-		d := open(t, variant+" all", "all elect p2", "...")
-		for _, value := range []string{"X", "Y", "X"} {
-			d.orders("p1 broadcasts " + value)
-			require.Equal(t, scene.Fact{Text: "wants", Values: []string{value}}, d.Stage.Nodes[0].Facts[0])
-			d.orders("...")
-			require.Equal(t, scene.Fact{Text: "done", Values: []string{value}, Final: true},
-				d.Stage.Nodes[0].Facts[0], variant)
-		}
-	}
-}

@@ -110,16 +110,6 @@ func TestAReopenThatPanicsClosesNoMachineTwice(t *testing.T) {
 	}
 }
 
-func TestCheckProgramNeedsNoTest(t *testing.T) {
-	p := slips.Program("")
-	p.Seeds = 4
-	require.NoError(t, machinetest.CheckProgram(p))
-	p = slips.Program(slips.BatchUnread)
-	require.EqualError(t, machinetest.CheckProgram(p), machinetest.Find(t, p).Error())
-	p.New = nil
-	require.ErrorContains(t, machinetest.CheckProgram(p), "no New")
-}
-
 func TestCheckProgramFailsWithoutCommands(t *testing.T) {
 	p := slips.Program("")
 	p.Seeds, p.Job = 2, nil

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -15,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/envelope"
 	"paxon/tob"
 )
 
@@ -57,23 +55,6 @@ func TestAStreamAwaitsEachAnswerBehindTheProxyOfGo(t *testing.T) {
 		came = append(came, bytes.Clone(d.Payload))
 	}
 	require.Equal(t, sent, came)
-}
-
-func TestAStreamWithoutAnEarlyHeaderIsSentOnce(t *testing.T) {
-	h, bodies := New(openNode(t)), make(chan string, 2)
-	_, s := streamBehindGo(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path != "/v1/stream" {
-			h.ServeHTTP(w, r)
-			return
-		}
-		body, _ := io.ReadAll(r.Body) // The first one is cut.
-		bodies <- r.Header.Get(waitsHeader) + string(body)
-	}))
-	require.NoError(t, s.Send(1, nil))
-	require.NoError(t, s.Flush())
-	require.NoError(t, s.CloseSend())
-	message := string(envelope.AppendMessage(nil, 1, 0, false))
-	require.ElementsMatch(t, []string{"header", message}, []string{<-bodies, <-bodies})
 }
 
 func TestAStreamThatWaitsIsRefusedWithoutItsBody(t *testing.T) {

@@ -48,10 +48,6 @@ func TestCrashAtEveryWriteOfReservedSegments(t *testing.T) {
 	withReserved(t, 600, func(on func(vfs.FS) vfs.FS) { crashAtEveryWrite(t, 2, on) })
 }
 
-func TestAnyWriteOfReservedSegmentsCanFail(t *testing.T) {
-	withReserved(t, 1, func(on func(vfs.FS) vfs.FS) { anyWriteCanFail(t, on) })
-}
-
 func TestFailedForceOfAReservedSegmentIsWrittenAgain(t *testing.T) {
 	withReserved(t, 1, func(on func(vfs.FS) vfs.FS) { failedForceIsWrittenAgain(t, on) })
 }

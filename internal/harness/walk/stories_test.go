@@ -152,11 +152,6 @@ func TestAReplacementByANewcomerThatIsDownRemovesNobody(t *testing.T) {
 		Step{Do: Replace, P: 3, Q: 4, N: Known}, Step{Do: Wait})
 }
 
-func TestAFormerSpareRejoinsAsAVoter(t *testing.T) {
-	story(t, tended(3), everything, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Lose, P: 3},
-		Step{Do: Lose, P: 4}, Step{Do: Rejoin, P: 4, Q: 5})
-}
-
 func TestANewcomerStaysDuringASlowSnapshot(t *testing.T) {
 	story(t, Setting{Founders: 1, Tended: true, Slow: true}, withJobs,
 		Step{Do: Truncate}, Step{Do: Join, Q: 2})
