@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// fillBytes is how much of a file is filled before it is fsynced. It is small, so that a force of the
-	// log at the same time need not wait for the whole file.
+	// fillBytes is how much of a file is filled before it goes to the disk. It is small, so that a force of
+	// the log at the same time need not wait for the whole file.
 	fillBytes = 1 << 20
 	// fillPiece is how much is written at a time. Linux keeps a file in memory in pieces as large as the
 	// writes that made them. Each later write goes through all blocks of the pieces that it touches.
@@ -24,7 +24,9 @@ func Fill(fs vfs.FS, path string, size int64) error {
 
 // fillFile is Fill that notes its progress.
 func fillFile(fs vfs.FS, path string, size int64, p *progress) error {
-	return makeFile(fs, path, size, func(f vfs.File) error { return closeAfter(fillZeros(f, f, size, p), f) })
+	return makeFile(fs, path, size, func(f vfs.File) error {
+		return closeAfter(fillZeros(f, f, 0, size, p), f)
+	})
 }
 
 // makeFile creates a file for the log under a temporary name, and renames it after finish. That gives the
@@ -44,14 +46,15 @@ func makeFile(fs vfs.FS, path string, size int64, finish func(vfs.File) error) e
 	return nil
 }
 
-// fillZeros writes so many zeros to w, which must write to f. They are durable when it returns.
-func fillZeros(f vfs.File, w io.Writer, size int64, p *progress) error {
+// fillZeros fills a range of f with zeros through w, which must write to f at the beginning of that range.
+// The zeros are durable when it returns.
+func fillZeros(f vfs.File, w io.Writer, from, to int64, p *progress) error {
 	zeros := make([]byte, fillPiece)
-	for at := int64(0); at < size; at += fillPiece {
+	for at := from; at < to; at += fillPiece {
 		clear(zeros) // Unlike other writers, a vfs.File may change the bytes that it is given.
-		_, err := w.Write(zeros[:min(size-at, fillPiece)])
-		if err == nil && (at+fillPiece)%fillBytes == 0 {
-			err = f.SyncData()
+		_, err := w.Write(zeros[:min(to-at, fillPiece)])
+		if end := at + fillPiece; err == nil && (end-from)%fillBytes == 0 {
+			err = flushZeros(f, end-fillBytes, end, p)
 		}
 		if err != nil {
 			return err
@@ -59,4 +62,13 @@ func fillZeros(f vfs.File, w io.Writer, size int64, p *progress) error {
 		p.noteZeros()
 	}
 	return f.Sync()
+}
+
+// flushZeros sends a range of zeros to the disk. It does without an fsync while the log waits for the file,
+// because no force runs then. With slow fsyncs, one for each range would stop the log for minutes.
+func flushZeros(f vfs.File, from, to int64, p *progress) error {
+	if p.awaitsFile.Load() {
+		return writeBack(f, from, to, p)
+	}
+	return f.SyncData()
 }

@@ -3,8 +3,11 @@ package storage
 import (
 	"bytes"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 )
 
@@ -25,7 +28,66 @@ func TestAFileThatChangesItsInputIsFilledWithZeros(t *testing.T) {
 	f, err := vfs.NewMem().Create("segment", category)
 	require.NoError(t, err)
 	var w spoilingWriter
-	require.NoError(t, fillZeros(f, &w, size, newProgress()))
+	require.NoError(t, fillZeros(f, &w, 0, size, newProgress()))
 	require.Equal(t, size, bytes.Count(w.written.Bytes(), []byte{0}))
 	require.NoError(t, f.Close())
+}
+
+// Each fsync takes a second. The entry does not fit into the segment, so the force waits for a new file.
+func TestAForceThatWaitsForANewFileNeedsFewFsyncs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const segment = 16 * fillBytes
+		s, err := Open(testDir, testIdentity, Options{FS: withSlowFsyncs(vfs.NewMem()), SegmentBytes: segment})
+		require.NoError(t, err)
+		s.Put(1, 1, make([]byte, segment*3/4))
+		forced(t, s)
+		begun := time.Now()
+		s.Put(1, 2, make([]byte, segment/2))
+		forced(t, s)
+		require.EqualValues(t, 2, s.forcer.log.active.number)
+		require.LessOrEqual(t, time.Since(begun), 6*time.Second)
+		require.NoError(t, s.Close())
+	})
+}
+
+// A start without fsyncs leaves a short file, which the next start fills before its first force.
+func TestTheFirstForceFillsAShortSegmentWithFewFsyncs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const segment = 32 * fillBytes
+		mem := vfs.NewMem()
+		s, err := Open(testDir, testIdentity, Options{FS: mem, SegmentBytes: segment, Unforced: true})
+		require.NoError(t, err)
+		s.Put(1, 1, []byte("short"))
+		forced(t, s)
+		require.NoError(t, s.Close())
+
+		begun := time.Now()
+		s, err = Open(testDir, testIdentity, Options{FS: withSlowFsyncs(mem), SegmentBytes: segment})
+		require.NoError(t, err)
+		s.Put(1, 2, []byte("short"))
+		forced(t, s)
+		info, err := s.forcer.log.file.Stat()
+		require.NoError(t, err)
+		require.EqualValues(t, segment, info.Size())
+		require.LessOrEqual(t, time.Since(begun), 16*time.Second)
+		require.NoError(t, s.Close())
+	})
+}
+
+func TestAFileIsFilledInPiecesBesideTheLog(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		begun := time.Now()
+		require.NoError(t, Fill(withSlowFsyncs(vfs.NewMem()), "segment", 8*fillBytes))
+		require.GreaterOrEqual(t, time.Since(begun), 8*time.Second)
+	})
+}
+
+// withSlowFsyncs makes each fsync take a second.
+func withSlowFsyncs(fs vfs.FS) vfs.FS {
+	return errorfs.Wrap(fs, errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if op.Kind == errorfs.OpFileSync || op.Kind == errorfs.OpFileSyncData {
+			<-time.After(time.Second)
+		}
+		return nil
+	}))
 }

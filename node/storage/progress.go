@@ -7,15 +7,15 @@ import (
 )
 
 // Standstill returns the time since the disk has last taken a piece of the log, or since Open. A piece is
-// about 256 KiB of entries, or 1 MiB of the zeros for a new file. While a Force waits, a long standstill
-// tells a hung disk from a busy one. It is safe for concurrent use.
+// about 256 KiB of entries, or up to 1 MiB of the zeros for a new file. While a Force waits, a long
+// standstill tells a hung disk from a busy one. It is safe for concurrent use.
 func (s *Storage) Standstill() time.Duration { return s.forcer.log.progress.standstill() }
 
 // progress remembers when the disk has last taken a piece. It is safe for concurrent use.
 type progress struct {
 	origin     time.Time
 	last       atomic.Int64 // A duration since origin.
-	awaitsFile atomic.Bool  // The writer of the log waits for the file of the next segment.
+	awaitsFile atomic.Bool  // The writer of the log waits until a file is filled.
 }
 
 func newProgress() *progress { return &progress{origin: time.Now()} }

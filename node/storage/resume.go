@@ -116,7 +116,9 @@ func (l *forcedLog) clearEnd() error {
 		return nil
 	}
 	l.remains = false
-	return fillZeros(l.file, io.NewOffsetWriter(l.file, l.active.length), to-l.active.length, l.progress)
+	l.progress.awaitsFile.Store(true)
+	defer l.progress.awaitsFile.Store(false)
+	return fillZeros(l.file, io.NewOffsetWriter(l.file, l.active.length), l.active.length, to, l.progress)
 }
 
 // shrinkClosed frees room at the end of closed segments. Older builds began a segment at each start, and
