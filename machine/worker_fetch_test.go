@@ -1,10 +1,13 @@
 package machine_test
 
 import (
+	"io"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/sirupsen/logrus"
 	logged "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
@@ -18,16 +21,26 @@ import (
 // the peer of each fetch so far.
 func fetching(t *testing.T, test func(c *cluster, sources func() []process.ID)) {
 	t.Helper()
+	fetchingWith(t, func(*machine.Config, *counter) {}, []process.ID{1, 2, 3}, test)
+}
+
+// fetchingWith is fetching where only some processes have written a snapshot.
+func fetchingWith(
+	t *testing.T, change func(*machine.Config, *counter), saved []process.ID,
+	test func(c *cluster, sources func() []process.ID),
+) {
+	t.Helper()
 	logger, log := logged.NewNullLogger()
-	prepare := func(config *machine.Config, _ *counter) {
+	prepare := func(config *machine.Config, m *counter) {
 		if config.Node.Process == 3 {
 			config.Node.Logger = logger
 		}
+		change(config, m)
 	}
 	unlimited := func(process.ID) (up, down int64) { return 0, 0 }
 	run(t, nodetest.Config{Bandwidth: unlimited}, prepare, func(c *cluster) {
 		c.do(c.at[1], strings.Repeat("a", 500_000), 1)
-		c.truncate(1, 2, 3)
+		c.truncate(saved...)
 		c.Limit(3, 0, 400_000)
 		c.empty(3)
 		test(c, func() []process.ID { return sourcesIn(log.AllEntries()) })
@@ -95,6 +108,51 @@ func TestAReplicaThatWasCutOffStaysWithItsSender(t *testing.T) {
 		c.Cut(2, 3)
 		c.pass(3 * time.Second)
 		c.Heal()
+		c.pass(15 * time.Second)
+		require.Positive(c.t, c.status(3).Fetched)
+		require.Equal(c.t, []process.ID{2}, sources())
+	})
+}
+
+func TestAReplicaReturnsToItsSenderIfTheNextOneHasNoSnapshotYet(t *testing.T) {
+	var written chan struct{}
+	slowFirst := func(config *machine.Config, m *counter) {
+		if config.Node.Process == 1 {
+			written = make(chan struct{})
+			m.snapshot = func(usual machine.Image) (machine.Image, error) {
+				return func(w io.Writer) error { <-written; return usual(w) }, nil
+			}
+		}
+	}
+	fetchingWith(t, slowFirst, []process.ID{2, 3}, func(c *cluster, sources func() []process.ID) {
+		defer close(written)
+		c.pass(time.Second)
+		c.cutOff(2, 20*time.Second)
+		c.pass(20 * time.Second)
+		require.Equal(c.t, []process.ID{2, 2}, sources())
+		c.do(c.at[3], "b", 1)
+	})
+}
+
+// The disk of p2 does not give the snapshot for 15 s, but its reports go on.
+func TestAReplicaStaysWithASenderThatIsUp(t *testing.T) {
+	var stalled atomic.Bool
+	stalls := func(config *machine.Config, _ *counter) {
+		storage, id := &config.Node.Storage, config.Node.Process
+		if id == 3 {
+			stalled.Store(true)
+		}
+		storage.FS = errorfs.Wrap(storage.FS, errorfs.InjectorFunc(func(op errorfs.Op) error {
+			reads := op.Kind == errorfs.OpFileRead || op.Kind == errorfs.OpFileReadAt
+			if id == 2 && reads && strings.Contains(op.Path, "/machine/") && stalled.Swap(false) {
+				<-time.After(15 * time.Second)
+			}
+			return nil
+		}))
+	}
+	fetchingWith(t, stalls, []process.ID{1, 2, 3}, func(c *cluster, sources func() []process.ID) {
+		c.pass(14 * time.Second)
+		require.Zero(c.t, c.status(3).Fetched)
 		c.pass(15 * time.Second)
 		require.Positive(c.t, c.status(3).Fetched)
 		require.Equal(c.t, []process.ID{2}, sources())

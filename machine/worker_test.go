@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -13,7 +12,6 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
-	"github.com/sirupsen/logrus"
 	logged "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
@@ -136,10 +134,7 @@ func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
 		full.Store(true)
 		c.empty(3)
 		c.pass(8 * time.Second)
-		fetches := slices.DeleteFunc(log.AllEntries(), func(e *logrus.Entry) bool {
-			return e.Message != "fetching a snapshot"
-		})
-		require.InDelta(c.t, 7, len(fetches), 2)
+		require.InDelta(c.t, 7, len(sourcesIn(log.AllEntries())), 2)
 		require.Contains(c.t, c.warnings(3)["fetch"], "no space left")
 		full.Store(false)
 		c.agree(map[string]int{"a": 1})

@@ -131,6 +131,9 @@ func (p *Part) want(v view) {
 	switch i := slices.Index(able, p.source.id); {
 	case len(able) == 0:
 		return
+	case slices.Contains(able, p.transfer.left):
+		p.source = source{id: p.transfer.left}
+		p.transfer.left = 0
 	case i < 0: // A follower has less to do than the leader.
 		p.source = source{id: able[(slices.Index(able, leader)+1)%len(able)]}
 	case p.source.failures >= maxFailures:

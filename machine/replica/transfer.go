@@ -10,8 +10,12 @@ import (
 //
 // Another peer has another image, so all that was fetched is then lost. Therefore the replica first waits for
 // as long as it has fetched so far, from any peer. That wait doubles with each peer that it leaves.
+//
+// The next peer may have to write an image first, which can take minutes. If the peer that was left comes
+// back meanwhile, the replica returns to it, and the fetch resumes.
 type transfer struct {
 	from    process.ID // It is 0 between two fetches.
+	left    process.ID // The peer of a cancelled fetch, until the next fetch begins.
 	fetched int64      // Worker.Fetched at the last tick.
 	lasted  int        // The intervals of all fetches since the last one that succeeded.
 	silent  int        // In so many of the last ones, the peer was down and sent no bytes.
@@ -24,6 +28,7 @@ const leastWait = 6
 func (p *Part) fetch(from process.ID, image state.Base) {
 	t := &p.transfer
 	t.from = from
+	t.left = 0
 	t.silent = 0
 	p.busy = true
 	p.worker.Fetch(from, image, func(ok bool) {
@@ -54,6 +59,7 @@ func (p *Part) watchTransfer(v view) {
 		t.silent = 0
 	}
 	if t.silent > max(t.lasted-t.silent, p.silence/leastWait) {
+		t.left = t.from
 		t.from = 0
 		p.worker.CancelFetch()
 	}
