@@ -1,0 +1,3 @@
+package caspaxos_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package docs
+
+import _ "paxon/internal/harness/lazygc"

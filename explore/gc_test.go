@@ -1,0 +1,3 @@
+package explore_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package setting_test
+
+import _ "paxon/internal/harness/lazygc"

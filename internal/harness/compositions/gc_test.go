@@ -1,0 +1,3 @@
+package compositions_test
+
+import _ "paxon/internal/harness/lazygc"

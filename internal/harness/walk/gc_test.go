@@ -1,0 +1,3 @@
+package walk_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package flawed_test
+
+import _ "paxon/internal/harness/lazygc"

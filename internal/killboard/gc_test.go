@@ -1,0 +1,3 @@
+package killboard_test
+
+import _ "paxon/internal/harness/lazygc"

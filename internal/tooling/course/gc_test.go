@@ -1,0 +1,3 @@
+package course
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package laws_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package commuting_test
+
+import _ "paxon/internal/harness/lazygc"

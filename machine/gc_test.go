@@ -1,0 +1,3 @@
+package machine_test
+
+import _ "paxon/internal/harness/lazygc"

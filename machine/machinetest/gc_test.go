@@ -1,0 +1,3 @@
+package machinetest_test
+
+import _ "paxon/internal/harness/lazygc"

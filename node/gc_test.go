@@ -1,0 +1,3 @@
+package node_test
+
+import _ "paxon/internal/harness/lazygc"

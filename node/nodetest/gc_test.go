@@ -1,0 +1,3 @@
+package nodetest_test
+
+import _ "paxon/internal/harness/lazygc"

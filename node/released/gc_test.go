@@ -1,0 +1,3 @@
+package released_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package storage
+
+import _ "paxon/internal/harness/lazygc"

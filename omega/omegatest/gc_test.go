@@ -1,0 +1,3 @@
+package omegatest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package catalog_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package fast_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package mencius_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package multi_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package costs_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package tell_test
+
+import _ "paxon/internal/harness/lazygc"

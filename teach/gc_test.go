@@ -1,0 +1,3 @@
+package teach_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package stories_test
+
+import _ "paxon/internal/harness/lazygc"

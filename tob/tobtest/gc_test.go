@@ -1,0 +1,3 @@
+package tobtest_test
+
+import _ "paxon/internal/harness/lazygc"
