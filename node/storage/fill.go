@@ -3,13 +3,14 @@ package storage
 import (
 	"fmt"
 	"io"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
 const (
-	// fillBytes is how much of a file is filled before it goes to the disk. It is small, so that a force of
-	// the log at the same time need not wait for the whole file.
+	// fillBytes is how much of a file is filled before it is fsynced. It is small, so that a force of the
+	// log at the same time need not wait for the whole file.
 	fillBytes = 1 << 20
 	// fillPiece is how much is written at a time. Linux keeps a file in memory in pieces as large as the
 	// writes that made them. Each later write goes through all blocks of the pieces that it touches.
@@ -50,11 +51,12 @@ func makeFile(fs vfs.FS, path string, size int64, finish func(vfs.File) error) e
 // The zeros are durable when it returns.
 func fillZeros(f vfs.File, w io.Writer, from, to int64, p *progress) error {
 	zeros := make([]byte, fillPiece)
+	next := stretch{from: from, to: from + fillBytes}
 	for at := from; at < to; at += fillPiece {
 		clear(zeros) // Unlike other writers, a vfs.File may change the bytes that it is given.
 		_, err := w.Write(zeros[:min(to-at, fillPiece)])
-		if end := at + fillPiece; err == nil && (end-from)%fillBytes == 0 {
-			err = flushZeros(f, end-fillBytes, end, p)
+		if err == nil && at+fillPiece == next.to {
+			err = next.sync(f, p)
 		}
 		if err != nil {
 			return err
@@ -64,11 +66,31 @@ func fillZeros(f vfs.File, w io.Writer, from, to int64, p *progress) error {
 	return f.Sync()
 }
 
-// flushZeros sends a range of zeros to the disk. It does without an fsync while the log waits for the file,
-// because no force runs then. With slow fsyncs, one for each range would stop the log for minutes.
-func flushZeros(f vfs.File, from, to int64, p *progress) error {
-	if p.awaitsFile.Load() {
-		return writeBack(f, from, to, p)
+// stretch is the zeros that the next fsync of a file covers.
+//
+// While the log waits for the file, no force runs beside the filling. If each fsync takes seconds, one for
+// each fillBytes would then stop the log for minutes. But a single fsync for all would look like a hang on a
+// disk with a low rate. So the stretches double for as long as that hardly prolongs their fsyncs.
+type stretch struct {
+	from, to int64
+	before   time.Duration // The time of the last fsync.
+}
+
+// sync fsyncs the stretch, and moves on to the next one.
+func (s *stretch) sync(f vfs.File, p *progress) error {
+	awaited := p.awaitsFile.Load()
+	if awaited {
+		if err := writeBack(f, s.from, s.to, p); err != nil {
+			return err
+		}
 	}
-	return f.SyncData()
+	begun := time.Now()
+	err := f.SyncData()
+	took := time.Since(begun)
+	length := int64(fillBytes)
+	if awaited && took < s.before*3/2 {
+		length = 2 * (s.to - s.from)
+	}
+	*s = stretch{from: s.to, to: s.to + length, before: took}
+	return err
 }

@@ -36,7 +36,7 @@ func TestAFileThatChangesItsInputIsFilledWithZeros(t *testing.T) {
 // Each fsync takes a second. The entry does not fit into the segment, so the force waits for a new file.
 func TestAForceThatWaitsForANewFileNeedsFewFsyncs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		const segment = 16 * fillBytes
+		const segment = 32 * fillBytes
 		s, err := Open(testDir, testIdentity, Options{FS: withSlowFsyncs(vfs.NewMem()), SegmentBytes: segment})
 		require.NoError(t, err)
 		s.Put(1, 1, make([]byte, segment*3/4))
@@ -45,7 +45,7 @@ func TestAForceThatWaitsForANewFileNeedsFewFsyncs(t *testing.T) {
 		s.Put(1, 2, make([]byte, segment/2))
 		forced(t, s)
 		require.EqualValues(t, 2, s.forcer.log.active.number)
-		require.LessOrEqual(t, time.Since(begun), 6*time.Second)
+		require.LessOrEqual(t, time.Since(begun), 10*time.Second)
 		require.NoError(t, s.Close())
 	})
 }
@@ -69,7 +69,7 @@ func TestTheFirstForceFillsAShortSegmentWithFewFsyncs(t *testing.T) {
 		info, err := s.forcer.log.file.Stat()
 		require.NoError(t, err)
 		require.EqualValues(t, segment, info.Size())
-		require.LessOrEqual(t, time.Since(begun), 16*time.Second)
+		require.LessOrEqual(t, time.Since(begun), 20*time.Second)
 		require.NoError(t, s.Close())
 	})
 }
@@ -79,6 +79,41 @@ func TestAFileIsFilledInPiecesBesideTheLog(t *testing.T) {
 		begun := time.Now()
 		require.NoError(t, Fill(withSlowFsyncs(vfs.NewMem()), "segment", 8*fillBytes))
 		require.GreaterOrEqual(t, time.Since(begun), 8*time.Second)
+	})
+}
+
+// throttledFile takes a second to fsync each fillBytes. Like any file in memory, it has no sync_file_range.
+type throttledFile struct {
+	vfs.File
+	dirty   int
+	longest time.Duration // Of its fsyncs.
+}
+
+func (f *throttledFile) Write(p []byte) (int, error) {
+	f.dirty += len(p)
+	return len(p), nil
+}
+
+func (f *throttledFile) Sync() error { return f.SyncData() }
+
+func (f *throttledFile) SyncData() error {
+	took := time.Duration(f.dirty) * time.Second / fillBytes
+	<-time.After(took)
+	f.dirty, f.longest = 0, max(f.longest, took)
+	return nil
+}
+
+// A long fsync shows no progress, so the process would take its disk for hung.
+func TestAThrottledDiskGetsNoLongFsyncOfZeros(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		plain, err := vfs.NewMem().Create("segment", category)
+		require.NoError(t, err)
+		f, p := &throttledFile{File: plain}, newProgress()
+		p.awaitsFile.Store(true)
+		require.NoError(t, fillZeros(f, f, 0, 64*fillBytes, p))
+		require.Zero(t, f.dirty)
+		require.LessOrEqual(t, f.longest, 2*time.Second)
+		require.NoError(t, f.Close())
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 )
 
 // Standstill returns the time since the disk has last taken a piece of the log, or since Open. A piece is
-// about 256 KiB of entries, or up to 1 MiB of the zeros for a new file. While a Force waits, a long
+// about 256 KiB of entries, or a stretch of the zeros for a new file. While a Force waits, a long
 // standstill tells a hung disk from a busy one. It is safe for concurrent use.
 func (s *Storage) Standstill() time.Duration { return s.forcer.log.progress.standstill() }
 
