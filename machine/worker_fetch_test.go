@@ -3,6 +3,7 @@ package machine_test
 import (
 	"io"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -114,7 +115,9 @@ func TestAReplicaThatWasCutOffStaysWithItsSender(t *testing.T) {
 	})
 }
 
-func TestAReplicaReturnsToItsSenderIfTheNextOneHasNoSnapshotYet(t *testing.T) {
+// awaitingFirst is fetching where p1 has no snapshot, and writes one only after a call of finish.
+func awaitingFirst(t *testing.T, test func(c *cluster, sources func() []process.ID, finish func())) {
+	t.Helper()
 	var written chan struct{}
 	slowFirst := func(config *machine.Config, m *counter) {
 		if config.Node.Process == 1 {
@@ -125,12 +128,32 @@ func TestAReplicaReturnsToItsSenderIfTheNextOneHasNoSnapshotYet(t *testing.T) {
 		}
 	}
 	fetchingWith(t, slowFirst, []process.ID{2, 3}, func(c *cluster, sources func() []process.ID) {
-		defer close(written)
+		finish := sync.OnceFunc(func() { close(written) })
+		defer finish()
+		test(c, sources, finish)
+	})
+}
+
+func TestAReplicaReturnsToItsSenderIfTheNextOneHasNoSnapshotYet(t *testing.T) {
+	awaitingFirst(t, func(c *cluster, sources func() []process.ID, _ func()) {
 		c.pass(time.Second)
 		c.cutOff(2, 20*time.Second)
 		c.pass(20 * time.Second)
 		require.Equal(c.t, []process.ID{2, 2}, sources())
 		c.do(c.at[3], "b", 1)
+	})
+}
+
+// The first sender reports again, but offers nothing, as if it had to write a new snapshot.
+func TestAReplicaTakesTheSnapshotThatIsReadyFirst(t *testing.T) {
+	awaitingFirst(t, func(c *cluster, sources func() []process.ID, finish func()) {
+		c.pass(time.Second)
+		c.cutOff(2, 20*time.Second)
+		c.Cut(3, 2)
+		c.pass(10 * time.Second)
+		finish()
+		c.pass(3 * time.Second)
+		require.Equal(c.t, []process.ID{2, 1}, sources())
 	})
 }
 

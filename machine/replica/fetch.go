@@ -131,15 +131,15 @@ func (p *Part) want(v view) {
 	switch i := slices.Index(able, p.source.id); {
 	case len(able) == 0:
 		return
-	case slices.Contains(able, p.transfer.left):
-		p.source = source{id: p.transfer.left}
-		p.transfer.left = 0
 	case i < 0: // A follower has less to do than the leader.
 		p.source = source{id: able[(slices.Index(able, leader)+1)%len(able)]}
 	case p.source.failures >= maxFailures:
 		p.source = source{id: able[(i+1)%len(able)]}
 	}
 	p.net.Send(p.source.id, Want{least})
+	if left := p.transfer.left; left != p.source.id && slices.Contains(able, left) {
+		p.net.Send(left, Want{least})
+	}
 }
 
 func (p *Part) onWant(q *peer, m Want) {

@@ -12,7 +12,7 @@ import (
 // as long as it has fetched so far, from any peer. That wait doubles with each peer that it leaves.
 //
 // The next peer may have to write an image first, which can take minutes. If the peer that was left comes
-// back meanwhile, the replica returns to it, and the fetch resumes.
+// back meanwhile, the replica asks both, and takes the first offer. A fetch of the old image resumes.
 type transfer struct {
 	from    process.ID // It is 0 between two fetches.
 	left    process.ID // The peer of a cancelled fetch, until the next fetch begins.
@@ -27,6 +27,9 @@ const leastWait = 6
 // fetch copies an image from a peer.
 func (p *Part) fetch(from process.ID, image state.Base) {
 	t := &p.transfer
+	if from == t.left {
+		p.source = source{id: from}
+	}
 	t.from = from
 	t.left = 0
 	t.silent = 0
