@@ -37,7 +37,8 @@ func TestAFileThatChangesItsInputIsFilledWithZeros(t *testing.T) {
 func TestAForceThatWaitsForANewFileNeedsFewFsyncs(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const segment = 32 * fillBytes
-		s, err := Open(testDir, testIdentity, Options{FS: withSlowFsyncs(vfs.NewMem()), SegmentBytes: segment})
+		slow := withSlowFsyncs(vfs.NewMem())
+		s, err := Open(testDir, testIdentity, Options{FS: slow, SegmentBytes: segment})
 		require.NoError(t, err)
 		s.Put(1, 1, make([]byte, segment*3/4))
 		forced(t, s)
