@@ -88,7 +88,7 @@ func (s *stretch) sync(f vfs.File, p *progress) error {
 	err := f.SyncData()
 	took := time.Since(begun)
 	length := int64(fillBytes)
-	if awaited && took < s.before*3/2 {
+	if awaited && took < s.before+s.before/8 {
 		length = 2 * (s.to - s.from)
 	}
 	*s = stretch{from: s.to, to: s.to + length, before: took}

@@ -83,9 +83,10 @@ func TestAFileIsFilledInPiecesBesideTheLog(t *testing.T) {
 	})
 }
 
-// throttledFile takes a second to fsync each fillBytes. Like any file in memory, it has no sync_file_range.
+// throttledFile takes half a second to fsync each fillBytes. A file in memory has no sync_file_range.
 type throttledFile struct {
 	vfs.File
+	delay   time.Duration // Each fsync takes so much longer.
 	dirty   int
 	longest time.Duration // Of its fsyncs.
 }
@@ -98,7 +99,7 @@ func (f *throttledFile) Write(p []byte) (int, error) {
 func (f *throttledFile) Sync() error { return f.SyncData() }
 
 func (f *throttledFile) SyncData() error {
-	took := time.Duration(f.dirty) * time.Second / fillBytes
+	took := f.delay + time.Duration(f.dirty)*time.Second/2/fillBytes
 	<-time.After(took)
 	f.dirty, f.longest = 0, max(f.longest, took)
 	return nil
@@ -106,16 +107,18 @@ func (f *throttledFile) SyncData() error {
 
 // A long fsync shows no progress, so the process would take its disk for hung.
 func TestAThrottledDiskGetsNoLongFsyncOfZeros(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		plain, err := vfs.NewMem().Create("segment", category)
-		require.NoError(t, err)
-		f, p := &throttledFile{File: plain}, newProgress()
-		p.awaitsFile.Store(true)
-		require.NoError(t, fillZeros(f, f, 0, 64*fillBytes, p))
-		require.Zero(t, f.dirty)
-		require.LessOrEqual(t, f.longest, 2*time.Second)
-		require.NoError(t, f.Close())
-	})
+	for _, delay := range []time.Duration{0, 1300 * time.Millisecond} {
+		synctest.Test(t, func(t *testing.T) {
+			plain, err := vfs.NewMem().Create("segment", category)
+			require.NoError(t, err)
+			f, p := &throttledFile{File: plain, delay: delay}, newProgress()
+			p.awaitsFile.Store(true)
+			require.NoError(t, fillZeros(f, f, 0, 64*fillBytes, p))
+			require.Zero(t, f.dirty)
+			require.LessOrEqual(t, f.longest, delay+time.Second)
+			require.NoError(t, f.Close())
+		})
+	}
 }
 
 // withSlowFsyncs makes each fsync take a second.
