@@ -23,6 +23,7 @@ func TestANewAuxiliaryIsAddedOnceItRuns(t *testing.T) {
 		require.ErrorAs(t, err, new(*node.WaitError))
 		require.ErrorContains(t, err, "the auxiliary p4 to run at "+nodetest.Address(4))
 
+		synctest.Wait() // Edit returns before the event loop has dropped the request.
 		c.Start(4)
 		<-time.After(meetingTime)
 		now, err := c.Node(3).Configuration(t.Context())
