@@ -314,3 +314,11 @@ func TestKVLostDirectory(t *testing.T) {
 	p.start(2)
 	l.check(p, 1, 2, 4)
 }
+
+// redisClient is a client of one process, which does not retry.
+func redisClient(address, password string) *redis.Client {
+	return redis.NewClient(&redis.Options{
+		Addr: address, Password: password, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
+		DialerRetries: 1, ReadTimeout: 12 * time.Second,
+	})
+}

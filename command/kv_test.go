@@ -15,11 +15,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/shell"
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/node/secure/securetest"
 )
@@ -81,11 +82,11 @@ func (p *kvProcesses) start(id int) {
 	p.mu.Lock()
 	p.running[id] = c
 	p.mu.Unlock()
-	client := redisClient(p.redis[id-1], "")
+	client := redistest.Dial(p.t, p.redis[id-1])
 	defer client.Close()
 	require.Eventually(p.t, func() bool {
-		err := client.Ping(p.t.Context()).Err()
-		_, refused := errors.AsType[redis.Error](err) // It may want a password, or TLS.
+		err := client.Do("PING").Err()
+		_, refused := errors.AsType[redigo.Error](err) // It may want a password, or TLS.
 		return err == nil || refused
 	}, time.Minute, 10*time.Millisecond)
 }
@@ -143,8 +144,8 @@ func TestKVLocal(t *testing.T) {
 	passwords := filepath.Join(t.TempDir(), "passwords")
 	require.NoError(t, os.WriteFile(passwords, []byte("secret\n"), 0o600))
 	for start, file := range []string{"", passwords} {
-		client := redisClient(fmt.Sprint("127.0.0.1:", port+1), []string{"", "secret"}[start])
-		t.Cleanup(func() { _ = client.Close() })
+		password := redigo.DialPassword([]string{"", "secret"}[start])
+		client := redistest.Dial(t, fmt.Sprint("127.0.0.1:", port+1), password)
 		c := exec.Command(program, "kv", "--dir", dir, "--port", fmt.Sprint(port), "--password-file", file)
 		out, err := c.StdoutPipe()
 		require.NoError(t, err)
@@ -156,10 +157,8 @@ func TestKVLocal(t *testing.T) {
 			said = said[:len(said)+n]
 		}
 		assert.Contains(t, string(said), fmt.Sprint("redis-cli -p ", port+2))
-		n, err := client.Incr(t.Context(), "starts").Result()
-		require.NoError(t, err)
-		assert.EqualValues(t, start+1, n)
-		assert.Equal(t, file != "", client.Do(t.Context(), "AUTH", "secret").Err() == nil)
+		assert.EqualValues(t, start+1, client.Do("INCR", "starts").Int())
+		assert.Equal(t, file != "", client.Do("AUTH", "secret").Err() == nil)
 		require.NoError(t, c.Process.Signal(syscall.SIGINT))
 		require.NoError(t, c.Wait())
 	}
@@ -183,9 +182,9 @@ func TestOnlyANewLocalStoreIsOrdered(t *testing.T) {
 			require.NoError(t, c.Wait())
 		}()
 		require.True(t, bufio.NewScanner(out).Scan())
-		client := redisClient(addresses[0], "")
+		client := redistest.Dial(t, addresses[0])
 		defer client.Close()
-		return client.Info(t.Context()).Val(), client.MSet(t.Context(), "a", 1, "b", 2).Err()
+		return client.Do("INFO").Text(), client.Do("MSET", "a", 1, "b", 2).Err()
 	}
 
 	fresh := t.TempDir()
@@ -274,12 +273,4 @@ func TestKVUsage(t *testing.T) {
 	r = paxon(t, "", "kv", "members", "list", "--to", addresses[0])
 	assert.Equal(t, shell.StatusFailure, r.status)
 	assert.Contains(t, r.stderr, "expected the address for clients of a running process")
-}
-
-// redisClient is a client of one process, which does not retry.
-func redisClient(address, password string) *redis.Client {
-	return redis.NewClient(&redis.Options{
-		Addr: address, Password: password, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
-		DialerRetries: 1, ReadTimeout: 12 * time.Second,
-	})
 }

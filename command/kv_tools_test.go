@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 )
 
@@ -93,9 +94,9 @@ func (s *toolsSession) again(id int) {
 		_ = c.Process.Kill() // It may have been killed.
 		_ = c.Wait()
 	})
-	client := redisClient("127.0.0.1:"+s.at(id), "")
+	client := redistest.Dial(s.t, "127.0.0.1:"+s.at(id))
 	defer client.Close()
-	require.Eventually(s.t, func() bool { return client.Ping(s.t.Context()).Err() == nil },
+	require.Eventually(s.t, func() bool { return client.Do("PING").Err() == nil },
 		time.Minute, 10*time.Millisecond, said.String())
 }
 

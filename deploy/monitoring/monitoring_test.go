@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
 	"paxon/machine"
 	"paxon/node"
@@ -78,9 +78,8 @@ func deploy(t *testing.T) deployment {
 		CommandTimeout: time.Minute,
 	})
 	require.NoError(t, err)
-	keys := redis.NewClient(&redis.Options{Addr: store.Clients().String(), ReadTimeout: time.Minute})
+	keys := redistest.Dial(t, store.Clients().String())
 	t.Cleanup(func() {
-		require.NoError(t, keys.Close())
 		require.NoError(t, store.Close())
 	})
 	d.targets = append(d.targets, store.Metrics().String())
@@ -89,8 +88,8 @@ func deploy(t *testing.T) deployment {
 		_, err := sender.Broadcast(t.Context(), []byte("a"))
 		require.NoError(t, err)
 		require.Error(t, sender.Call(t.Context(), http.MethodGet, "/nothing", nil, nil))
-		require.NoError(t, keys.Set(t.Context(), "key", "text", 0).Err())
-		require.Error(t, keys.Incr(t.Context(), "key").Err())
+		require.NoError(t, keys.Do("SET", "key", "text").Err())
+		require.Error(t, keys.Do("INCR", "key").Err())
 	}
 	return d
 }

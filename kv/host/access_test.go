@@ -9,10 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/node/secure/securetest"
@@ -41,11 +42,9 @@ func TestExposed(t *testing.T) {
 			require.NoError(t, err)
 			defer func() { require.NoError(t, p.Close()) }()
 			set := func(password string) error {
-				client := redis.NewClient(&redis.Options{
-					Addr: p.Clients().String(), TLSConfig: secured, Password: password, ReadTimeout: patience,
-				})
-				defer client.Close()
-				return client.Set(t.Context(), "k", "v", time.Hour).Err()
+				client := redistest.Dial(t, p.Clients().String(),
+					redigo.DialUseTLS(true), redigo.DialTLSConfig(secured), redigo.DialPassword(password))
+				return client.Do("SET", "k", "v", "EX", 3600).Err()
 			}
 			require.NoError(t, set("old"))
 			require.NoError(t, os.WriteFile(passwords, []byte("newer\n"), 0o600))

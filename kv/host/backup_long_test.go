@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv"
 	"paxon/kv/host"
 	"paxon/node"
@@ -44,11 +44,11 @@ func TestBackupAndRestore(t *testing.T) {
 			config := founders(t, "old", engine, 1)[0]
 			p, client := serve(t, config)
 			versioned := fillStore(t, client)
-			left := client.PTTL(t.Context(), "session").Val()
+			left := lifetime(client, "session")
 			var live bytes.Buffer
 			s, err := p.Backup(t.Context(), &live)
 			require.NoError(t, err)
-			leftAfter := client.PTTL(t.Context(), "session").Val()
+			leftAfter := lifetime(client, "session")
 			require.GreaterOrEqual(t, recordedLifetime(t, live.Bytes()), leftAfter-time.Millisecond)
 			require.Equal(t, engine == host.OrderedEngine, s.Snapshot)
 			require.True(t, s.Snapshot || s.Entries > plainKeys+100, "the large set has parts")
@@ -73,8 +73,8 @@ func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
 	p, client := serve(t, founders(t, "old", host.DefaultEngine, 1)[0])
 	ctx, name := t.Context(), func(i int) string { return fmt.Sprintf("%060000d", i) }
 	restore := func(members int) (host.Config, error) {
-		for i := int(client.ZCard(ctx, "index").Val()); i < members; i++ {
-			require.NoError(t, client.ZAdd(ctx, "index", redis.Z{Member: name(i)}).Err())
+		for i := int(client.Do("ZCARD", "index").Int()); i < members; i++ {
+			require.NoError(t, client.Do("ZADD", "index", 0, name(i)).Err())
 		}
 		var file bytes.Buffer
 		s, err := p.Backup(ctx, &file)
@@ -86,7 +86,7 @@ func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
 	config, err := restore(139)
 	require.NoError(t, err)
 	_, restored := serve(t, config)
-	require.EqualValues(t, 1, restored.ZRem(ctx, "index", name(0)).Val())
+	require.EqualValues(t, 1, restored.Do("ZREM", "index", name(0)).Int())
 
 	config, err = restore(140)
 	require.ErrorContains(t, err, `the sorted set "index" has 840`)
@@ -95,7 +95,7 @@ func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
 
 // lose takes a backup of a store of one process, and lets it go on. It returns the store that is restored
 // from that backup.
-func lose(t *testing.T, p *host.Process, engine string, meanwhile func()) (*host.Process, *redis.Client) {
+func lose(t *testing.T, p *host.Process, engine string, meanwhile func()) (*host.Process, *redistest.Client) {
 	t.Helper()
 	var file bytes.Buffer
 	s, err := p.Backup(t.Context(), &file)
@@ -117,10 +117,10 @@ func TestARestoreRepeatsNoVersion(t *testing.T) {
 		t.Run(engine, func(t *testing.T) {
 			t.Parallel()
 			p, c := serve(t, founders(t, "old", engine, 1)[0])
-			ctx, newest := t.Context(), int64(0)
+			newest := int64(0)
 			set := func(key string) int64 {
-				require.NoError(t, c.Set(ctx, key, "v", 0).Err())
-				return c.Do(ctx, "PAXON.GET", key).Val().([]any)[0].(int64)
+				require.NoError(t, c.Do("SET", key, "v").Err())
+				return c.Do("PAXON.GET", key).Val().([]any)[0].(int64)
 			}
 			set("kept")
 			for range 3 {
@@ -130,11 +130,11 @@ func TestARestoreRepeatsNoVersion(t *testing.T) {
 					}
 				})
 				require.Eventually(t, func() bool { // The placeholder of an empty backup expires.
-					return c.DBSize(ctx).Val() == c.Exists(ctx, "kept").Val()
+					return c.Do("DBSIZE").Int() == c.Do("EXISTS", "kept").Int()
 				}, time.Minute, time.Millisecond)
 				require.Greater(t, set("new"), newest)
 				require.Greater(t, set("kept"), newest)
-				require.NoError(t, c.FlushAll(ctx).Err())
+				require.NoError(t, c.Do("FLUSHALL").Err())
 			}
 		})
 	}

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/node"
@@ -36,48 +36,43 @@ func founders(t *testing.T, cluster, engine string, n int) (all []host.Config) {
 	return all
 }
 
-func serve(t *testing.T, c host.Config) (*host.Process, *redis.Client) {
+func serve(t *testing.T, c host.Config) (*host.Process, *redistest.Client) {
 	t.Helper()
 	p, err := host.Open(c)
 	require.NoError(t, err)
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), MaxRetries: -1, ReadTimeout: -1})
-	t.Cleanup(func() {
-		require.NoError(t, client.Close())
-		require.NoError(t, p.Close())
-	})
-	return p, client
+	t.Cleanup(func() { require.NoError(t, p.Close()) })
+	return p, redistest.Dial(t, p.Clients().String())
 }
 
 // Enough keys for several pages, and enough members for a set that is spread over several items.
 const plainKeys, largeSet = 600, 600
 
 // fillStore sets values of all types, and returns the answer to PAXON.GET of one.
-func fillStore(t *testing.T, c *redis.Client) (versioned any) {
+func fillStore(t *testing.T, c *redistest.Client) (versioned any) {
 	t.Helper()
-	ctx := t.Context()
-	_, err := c.Pipelined(ctx, func(p redis.Pipeliner) error {
-		for i := range plainKeys {
-			p.Set(ctx, fmt.Sprint("key", i), i, 0)
-		}
-		for i := range largeSet {
-			p.ZAdd(ctx, "large", redis.Z{Score: float64(i), Member: fmt.Sprintf("%030d", i)})
-		}
-		p.Set(ctx, "key0", "again", 0)
-		p.Del(ctx, "key1")
-		p.Set(ctx, "session", "s", time.Hour)
-		p.HSet(ctx, "hash", "a", "1", "b", "2")
-		p.ZAdd(ctx, "small", redis.Z{Score: 2, Member: "b"}, redis.Z{Score: 1, Member: "a"})
-		return nil
-	})
-	require.NoError(t, err)
-	return c.Do(ctx, "PAXON.GET", "key0").Val()
+	var commands [][]any
+	for i := range plainKeys {
+		commands = append(commands, []any{"SET", fmt.Sprint("key", i), i})
+	}
+	for i := range largeSet {
+		commands = append(commands, []any{"ZADD", "large", i, fmt.Sprintf("%030d", i)})
+	}
+	commands = append(commands, [][]any{
+		{"SET", "key0", "again"},
+		{"DEL", "key1"},
+		{"SET", "session", "s", "EX", 3600},
+		{"HSET", "hash", "a", "1", "b", "2"},
+		{"ZADD", "small", 2, "b", 1, "a"},
+	}...)
+	require.NoError(t, c.Pipeline(commands...).Err())
+	return c.Do("PAXON.GET", "key0").Val()
 }
 
 // restoreStore begins a cluster of two processes on a backup, and checks that it has what fillStore has set.
 func restoreStore(t *testing.T, s backup.Summary, file []byte, engine string, versioned any) time.Duration {
 	t.Helper()
 	ctx := t.Context()
-	var clients []*redis.Client
+	var clients []*redistest.Client
 	for _, config := range founders(t, s.Name("new"), engine, 2) {
 		_, err := host.Open(config)
 		require.ErrorContains(t, err, "is not restored")
@@ -90,24 +85,29 @@ func restoreStore(t *testing.T, s backup.Summary, file []byte, engine string, ve
 		clients = append(clients, client)
 	}
 	c := clients[1]
-	require.Len(t, c.Keys(ctx, "*").Val(), plainKeys-1+4)
+	require.Len(t, c.Do("KEYS", "*").Val(), plainKeys-1+4)
 	before := versioned.([]any)
-	require.Equal(t, []any{before[0].(int64) + backup.Gap, before[1]}, c.Do(ctx, "PAXON.GET", "key0").Val())
-	require.Equal(t, map[string]string{"a": "1", "b": "2"}, c.HGetAll(ctx, "hash").Val())
-	require.Equal(t, []string{"a", "b"}, c.ZRange(ctx, "small", 0, -1).Val())
-	require.EqualValues(t, largeSet, c.ZCard(ctx, "large").Val())
+	require.Equal(t, []any{before[0].(int64) + backup.Gap, before[1]}, c.Do("PAXON.GET", "key0").Val())
+	require.Equal(t, []any{"a", "1", "b", "2"}, c.Do("HGETALL", "hash").Val())
+	require.Equal(t, []any{"a", "b"}, c.Do("ZRANGE", "small", 0, -1).Val())
+	require.EqualValues(t, largeSet, c.Do("ZCARD", "large").Int())
 	if engine == host.OrderedEngine {
-		require.True(t, c.Expire(ctx, "large", time.Hour).Val(), "the set is one item")
+		require.EqualValues(t, 1, c.Do("EXPIRE", "large", 3600).Int(), "the set is one item")
 	}
-	require.EqualValues(t, 8, clients[0].Incr(ctx, "key7").Val())
-	require.Equal(t, "8", c.Get(ctx, "key7").Val())
-	return c.PTTL(ctx, "session").Val()
+	require.EqualValues(t, 8, clients[0].Do("INCR", "key7").Int())
+	require.Equal(t, "8", c.Do("GET", "key7").Val())
+	return lifetime(c, "session")
+}
+
+// lifetime returns what is left of a key's lifetime. It is not positive after an error.
+func lifetime(c *redistest.Client, key string) time.Duration {
+	return time.Duration(c.Do("PTTL", key).Int()) * time.Millisecond
 }
 
 // A restored store has its items in an image alone, and no history of them.
 func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
 	p, client := serve(t, founders(t, "old", host.OrderedEngine, 1)[0])
-	require.NoError(t, client.Set(t.Context(), "first", 1, 0).Err())
+	require.NoError(t, client.Do("SET", "first", 1).Err())
 	var file bytes.Buffer
 	s, err := p.Backup(t.Context(), &file)
 	require.NoError(t, err)
@@ -115,7 +115,7 @@ func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
 	_, err = host.Restore(t.Context(), config, &file)
 	require.NoError(t, err)
 	p, client = serve(t, config)
-	require.NoError(t, client.Set(t.Context(), "second", 2, 0).Err())
+	require.NoError(t, client.Do("SET", "second", 2).Err())
 	require.NoError(t, p.Close())
 
 	survivor, err := node.OpenSurvivor(config.Dir, storage.Options{})
@@ -128,9 +128,9 @@ func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
 
 func TestOneTransferOfABackupAtATime(t *testing.T) {
 	_, client := serve(t, founders(t, "old", "", 1)[0])
-	require.NoError(t, client.Set(t.Context(), "large", strings.Repeat("v", 3<<20), 0).Err())
+	require.NoError(t, client.Do("SET", "large", strings.Repeat("v", 3<<20)).Err())
 	ask := func(args ...any) ([]string, error) {
-		return client.Do(t.Context(), append([]any{"PAXON.BACKUP"}, args...)...).StringSlice()
+		return client.Do(append([]any{"PAXON.BACKUP"}, args...)...).Texts()
 	}
 	first, err := ask("BEGIN")
 	require.NoError(t, err)

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/node/secure"
@@ -27,8 +27,7 @@ func BenchmarkCollections(b *testing.B) {
 			} else {
 				address = openThree(b, store, false, secure.Files{})
 			}
-			client := redis.NewClient(&redis.Options{Addr: address, ReadTimeout: patience, MaxRetries: -1})
-			b.Cleanup(func() { require.NoError(b, client.Close()) })
+			client := redistest.Dial(b, address)
 			for _, size := range []int{100, 1000, 10_000, 100_000} {
 				b.Run(strconv.Itoa(size), func(b *testing.B) { measureCollections(b, client, size) })
 			}
@@ -58,7 +57,7 @@ func startRedis(b *testing.B, files secure.Files) (address string) {
 	return free[0]
 }
 
-func measureCollections(b *testing.B, client *redis.Client, size int) {
+func measureCollections(b *testing.B, client *redistest.Client, size int) {
 	b.Helper()
 	const prime, together = 7919, 5000
 	hash, set := fmt.Sprint("hash", size), fmt.Sprint("set", size)
@@ -69,8 +68,8 @@ func measureCollections(b *testing.B, client *redis.Client, size int) {
 			fields = append(fields, member(i), 100_000+i)
 			scores = append(scores, i*prime%1_000_003, member(i))
 		}
-		require.NoError(b, client.Do(b.Context(), fields...).Err())
-		require.NoError(b, client.Do(b.Context(), scores...).Err())
+		require.NoError(b, client.Do(fields...).Err())
+		require.NoError(b, client.Do(scores...).Err())
 	}
 	for _, command := range []func(member string) []any{
 		func(m string) []any { return []any{"HGET", hash, m} },
@@ -81,7 +80,7 @@ func measureCollections(b *testing.B, client *redis.Client, size int) {
 	} {
 		b.Run(fmt.Sprint(command("")[0]), func(b *testing.B) {
 			for i := 0; b.Loop(); i += prime {
-				require.NoError(b, client.Do(b.Context(), command(member(i))...).Err())
+				require.NoError(b, client.Do(command(member(i))...).Err())
 			}
 		})
 	}

@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/process"
@@ -32,9 +32,8 @@ func TestAStartWithoutAFolderLosesNothing(t *testing.T) {
 			counts := func(want int) {
 				p, err := host.Open(c)
 				require.NoError(t, err)
-				client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), MaxRetries: -1})
-				require.EqualValues(t, want, client.Incr(t.Context(), "n").Val())
-				require.NoError(t, client.Close())
+				client := redistest.Dial(t, p.Clients().String())
+				require.EqualValues(t, want, client.Do("INCR", "n").Int())
 				require.NoError(t, p.Close())
 			}
 			counts(1)

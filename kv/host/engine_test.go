@@ -3,9 +3,9 @@ package host_test
 import (
 	"testing"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/process"
@@ -22,9 +22,8 @@ func TestGeneralized(t *testing.T) {
 	for start := range int64(2) {
 		p, err := host.Open(c.Complete())
 		require.NoError(t, err)
-		client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), MaxRetries: -1})
-		require.Equal(t, start+1, client.Incr(t.Context(), "n").Val())
-		require.NoError(t, client.Close())
+		client := redistest.Dial(t, p.Clients().String())
+		require.Equal(t, start+1, client.Do("INCR", "n").Int())
 		require.NoError(t, p.Err())
 		require.NoError(t, p.Close())
 		<-p.Done()

@@ -1,11 +1,10 @@
 package host_test
 
 import (
-	"context"
 	"fmt"
 	"os"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 
 	"paxon/kv/host"
 	"paxon/process"
@@ -25,10 +24,12 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String()})
-	ctx := context.Background()
-	fmt.Println(client.Set(ctx, "name", "Ada", 0).Result())
-	fmt.Println(client.Get(ctx, "name").Result())
+	client, err := redis.Dial("tcp", p.Clients().String())
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(client.Do("SET", "name", "Ada"))
+	fmt.Println(redis.String(client.Do("GET", "name")))
 	fmt.Println(client.Close(), p.Close())
 	// Output:
 	// OK <nil>

@@ -17,14 +17,13 @@ func TestAWaitingFounderRefusesAWrite(t *testing.T) {
 	require.NoError(t, err)
 	peers := map[process.ID]string{1: addresses[0], 2: addresses[1]}
 	first := open(t, 1, false, peers)
-	require.NoError(t, first.Ping(t.Context()).Err())
-	err = first.Set(t.Context(), "k", "refused", 0).Err()
+	require.NoError(t, first.Do("PING").Err())
+	err = first.Do("SET", "k", "refused").Err()
 	require.ErrorContains(t, err, "ERR not carried out")
 	require.ErrorContains(t, err, "it is not connected to p2")
 
 	open(t, 2, false, peers)
 	require.Eventually(t, func() bool {
-		found, err := first.Exists(t.Context(), "k").Result()
-		return err == nil && found == 0
+		return first.Do("EXISTS", "k").Val() == int64(0)
 	}, time.Minute, time.Millisecond)
 }

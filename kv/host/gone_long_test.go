@@ -3,13 +3,14 @@
 package host_test
 
 import (
+	"fmt"
 	"io"
 	"net/http"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 )
 
@@ -28,14 +29,13 @@ func TestAStoreWithoutItsDirectoryTakesNoWritesAndGivesABackup(t *testing.T) {
 				defer response.Body.Close()
 				return response.StatusCode
 			}
-			set := func() error { return client.Set(ctx, "a", "1", 0).Err() }
+			set := func() error { return client.Do("SET", "a", "1").Err() }
 			require.NoError(t, set())
 			require.NoError(t, os.Rename(c.Dir, c.Dir+".moved"))
-			require.Eventually(t, func() bool { return redis.HasErrorPrefix(set(), "MISCONF") },
+			require.Eventually(t, func() bool { return strings.HasPrefix(fmt.Sprint(set()), "MISCONF") },
 				time.Minute, 100*time.Millisecond)
-			_, err := client.TxPipelined(ctx, func(p redis.Pipeliner) error { return p.Del(ctx, "a").Err() })
-			require.ErrorContains(t, err, "MISCONF")
-			require.Equal(t, "1", client.Get(ctx, "a").Val())
+			require.ErrorContains(t, client.Transaction([]any{"DEL", "a"}).Err(), "MISCONF")
+			require.Equal(t, "1", client.Do("GET", "a").Val())
 			require.Equal(t, http.StatusServiceUnavailable, probe("/healthz"))
 			require.Equal(t, http.StatusOK, probe("/healthz?exclude=directory"))
 			s, err := p.Backup(ctx, io.Discard)

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/process"
 )
 
 // open starts a process of a cluster that splits commands, and returns a client of it.
-func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *redis.Client {
+func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *redistest.Client {
 	t.Helper()
 	log := logrus.New()
 	log.SetOutput(io.Discard)
@@ -27,11 +27,7 @@ func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, p.Close()) })
-	client := redis.NewClient(&redis.Options{
-		Addr: p.Clients().String(), Protocol: 2, DisableIdentity: true, MaxRetries: -1,
-	})
-	t.Cleanup(func() { require.NoError(t, client.Close()) })
-	return client
+	return redistest.Dial(t, p.Clients().String())
 }
 
 func TestRedisConnectionsIsTheLimit(t *testing.T) {
@@ -41,9 +37,8 @@ func TestRedisConnectionsIsTheLimit(t *testing.T) {
 	})
 	require.NoError(t, err)
 	defer p.Close()
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String()})
-	defer client.Close()
-	require.Contains(t, client.Info(t.Context(), "clients").Val(), "maxclients:7\r\n")
+	client := redistest.Dial(t, p.Clients().String())
+	require.Contains(t, client.Do("INFO", "clients").Text(), "maxclients:7\r\n")
 }
 
 // TestMembers adds a second process to a cluster of one, and then removes the first.
@@ -53,11 +48,11 @@ func TestMembers(t *testing.T) {
 	alone := map[process.ID]string{1: addresses[0]}
 	both := map[process.ID]string{1: addresses[0], 2: addresses[1]}
 	c1, c2 := open(t, 1, false, alone), open(t, 2, true, both)
-	require.NoError(t, c1.Set(t.Context(), "k", "v", 0).Err())
-	members := func(c *redis.Client, args ...any) ([]string, error) {
-		return c.Do(t.Context(), append([]any{"PAXON.MEMBERS"}, args...)...).StringSlice()
+	require.NoError(t, c1.Do("SET", "k", "v").Err())
+	members := func(c *redistest.Client, args ...any) ([]string, error) {
+		return c.Do(append([]any{"PAXON.MEMBERS"}, args...)...).Texts()
 	}
-	until := func(c *redis.Client, lines ...string) {
+	until := func(c *redistest.Client, lines ...string) {
 		t.Helper()
 		for {
 			list, err := members(c, "list")
@@ -74,7 +69,7 @@ func TestMembers(t *testing.T) {
 			}
 		}
 	}
-	require.ErrorContains(t, c2.Set(t.Context(), "k", "w", 0).Err(),
+	require.ErrorContains(t, c2.Do("SET", "k", "w").Err(),
 		"p2 is not a member: expected one of [p1]")
 	for range 2 { // Given again, it does no harm.
 		answer, err := members(c1, "add", 2, addresses[1])
@@ -83,7 +78,7 @@ func TestMembers(t *testing.T) {
 		require.Contains(t, []string{"target 1 2", "target "}, answer[1])
 		until(c1, "target ", "member 1 "+addresses[0]+" here", "member 2 "+addresses[1]+" connected")
 	}
-	require.Equal(t, "v", c2.Get(t.Context(), "k").Val())
+	require.Equal(t, "v", c2.Do("GET", "k").Val())
 
 	for expected, args := range map[string][]any{
 		"expected LIST, ADD ID HOST:PORT":       nil,
@@ -102,7 +97,7 @@ func TestMembers(t *testing.T) {
 	_, err = members(c2, "remove", 1)
 	require.NoError(t, err)
 	until(c2, "target ", "none 1 "+addresses[0]+" connected", "member 2 "+addresses[1]+" here")
-	require.NoError(t, c2.Set(t.Context(), "k", "w", 0).Err())
+	require.NoError(t, c2.Do("SET", "k", "w").Err())
 	_, err = members(c1, "remove", 2)
 	require.ErrorContains(t, err, "expected")
 }
@@ -112,19 +107,19 @@ func TestMembersAtOnce(t *testing.T) {
 	addresses, err := ports.Free(4)
 	require.NoError(t, err)
 	peers := map[process.ID]string{1: addresses[0], 2: addresses[1]}
-	clients := []*redis.Client{open(t, 1, false, peers), open(t, 2, false, peers)}
+	clients := []*redistest.Client{open(t, 1, false, peers), open(t, 2, false, peers)}
 	for i := range 2 {
 		id := process.ID(i + 3)
 		open(t, id, true, map[process.ID]string{1: addresses[0], id: addresses[i+2]})
 	}
 	var g errgroup.Group
 	for i, c := range clients {
-		g.Go(func() error { return c.Do(t.Context(), "PAXON.MEMBERS", "ADD", i+3, addresses[i+2]).Err() })
+		g.Go(func() error { return c.Do("PAXON.MEMBERS", "ADD", i+3, addresses[i+2]).Err() })
 	}
 	require.NoError(t, g.Wait())
 	for _, c := range clients {
 		for {
-			list, err := c.Do(t.Context(), "PAXON.MEMBERS", "LIST").StringSlice()
+			list, err := c.Do("PAXON.MEMBERS", "LIST").Texts()
 			require.NoError(t, err)
 			text := strings.Join(list, "\n")
 			if list[1] == "target " && strings.Contains(text, "member 3") {

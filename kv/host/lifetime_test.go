@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 )
@@ -19,17 +19,16 @@ func TestLifetimeIsHandedOver(t *testing.T) {
 	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized=unique"} {
 		t.Run(engine, func(t *testing.T) {
 			ctx, configs := t.Context(), founders(t, "test", engine, 3)
-			processes, clients := make([]*host.Process, 3), make([]*redis.Client, 3)
+			processes, clients := make([]*host.Process, 3), make([]*redistest.Client, 3)
 			for i, c := range configs {
 				processes[i], clients[i] = serve(t, c)
 			}
-			short := func(c *redis.Client) bool {
-				left, err := c.TTL(ctx, "n").Result()
-				require.NoError(t, err)
+			short := func(c *redistest.Client) bool {
+				left := lifetime(c, "n")
 				require.Positive(t, left)
 				return left <= time.Hour
 			}
-			require.NoError(t, clients[0].Set(ctx, "n", 1, 1000*time.Hour).Err())
+			require.NoError(t, clients[0].Do("SET", "n", 1, "EX", 1000*3600).Err())
 			require.False(t, short(clients[1]))
 			processes[1].Age(time.Hour)
 
@@ -56,10 +55,10 @@ func TestLifetimeIsHandedOver(t *testing.T) {
 			c.Process, c.Join, c.Peers, c.Dir = 4, true, maps.Clone(c.Peers), filepath.Join(t.TempDir(), "d")
 			c.Peers[4] = address[0]
 			_, newcomer := serve(t, c)
-			require.NoError(t, clients[0].Do(ctx, "PAXON.MEMBERS", "ADD", 4, address[0]).Err())
+			require.NoError(t, clients[0].Do("PAXON.MEMBERS", "ADD", 4, address[0]).Err())
 			require.Eventually(t, func() bool {
-				left, err := newcomer.TTL(ctx, "n").Result()
-				return err == nil && 0 < left && left <= time.Hour
+				left := lifetime(newcomer, "n")
+				return 0 < left && left <= time.Hour
 			}, time.Minute, 10*time.Millisecond)
 		})
 	}
@@ -71,14 +70,12 @@ func TestLifetimeOutlastsARestartOfAll(t *testing.T) {
 		t.Run(engine, func(t *testing.T) {
 			config := founders(t, "test", engine, 1)[0]
 			p, client := serve(t, config)
-			restart := func() (left time.Duration) {
+			restart := func() time.Duration {
 				require.NoError(t, p.Close())
 				p, client = serve(t, config)
-				left, err := client.TTL(t.Context(), "n").Result()
-				require.NoError(t, err)
-				return left
+				return lifetime(client, "n")
 			}
-			require.NoError(t, client.Set(t.Context(), "n", 1, 1000*time.Hour).Err())
+			require.NoError(t, client.Do("SET", "n", 1, "EX", 1000*3600).Err())
 			require.Greater(t, restart(), 999*time.Hour) // Age spares the process that has set a lifetime.
 			p.Age(time.Hour)
 			require.InDelta(t, time.Hour, restart(), float64(time.Hour/2))

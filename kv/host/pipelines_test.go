@@ -5,10 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
 	"paxon/node/secure"
 	"paxon/node/secure/securetest"
@@ -40,34 +41,26 @@ func BenchmarkPipelines(b *testing.B) {
 }
 
 // dialNew starts a store, and returns a client of it.
-func dialNew(b *testing.B, store string, withTLS bool) *redis.Client {
+func dialNew(b *testing.B, store string, withTLS bool) *redistest.Client {
 	b.Helper()
-	options := &redis.Options{ReadTimeout: patience, MaxRetries: -1}
+	var options []redigo.DialOption
 	var files secure.Files
 	if withTLS {
 		authority := securetest.New(b)
 		config, err := authority.Client().Client("127.0.0.1", logrus.New())
 		require.NoError(b, err)
-		files, options.TLSConfig = authority.Process("test", 1), config
+		files = authority.Process("test", 1)
+		options = append(options, redigo.DialUseTLS(true), redigo.DialTLSConfig(config))
 	}
 	if store == "redis" {
-		options.Addr = startRedis(b, files)
-	} else {
-		options.Addr = openThree(b, store, false, files)
+		return redistest.Dial(b, startRedis(b, files), options...)
 	}
-	client := redis.NewClient(options)
-	b.Cleanup(func() { require.NoError(b, client.Close()) })
-	return client
+	return redistest.Dial(b, openThree(b, store, false, files), options...)
 }
 
-func pipe(b *testing.B, client *redis.Client, commands [][]any) {
+func pipe(b *testing.B, client *redistest.Client, commands [][]any) {
 	b.Helper()
 	for b.Loop() {
-		p := client.Pipeline()
-		for _, command := range commands {
-			p.Do(b.Context(), command...)
-		}
-		_, err := p.Exec(b.Context())
-		require.NoError(b, err)
+		require.NoError(b, client.Pipeline(commands...).Err())
 	}
 }

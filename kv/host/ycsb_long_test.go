@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/process"
 )
@@ -22,7 +22,7 @@ func TestYCSB(t *testing.T) {
 	addresses, err := ports.Free(3)
 	require.NoError(t, err)
 	peers := map[process.ID]string{1: addresses[0], 2: addresses[1], 3: addresses[2]}
-	var clients []*redis.Client
+	var clients []*redistest.Client
 	for id := range process.ID(3) {
 		clients = append(clients, open(t, id+1, false, peers))
 	}
@@ -31,11 +31,11 @@ func TestYCSB(t *testing.T) {
 	for n, c := range clients {
 		group.Go(func() error {
 			for i := n; i < records; i += len(clients) {
-				if err := c.HMSet(t.Context(), name(i), "field0", i, "field1", "x").Err(); err != nil {
+				if err := c.Do("HMSET", name(i), "field0", i, "field1", "x").Err(); err != nil {
 					return err
 				}
-				added := c.ZAdd(t.Context(), index, redis.Z{Score: float64(i), Member: name(i)})
-				if added.Err() != nil || added.Val() != 1 {
+				added := c.Do("ZADD", index, i, name(i))
+				if added.Int() != 1 {
 					return fmt.Errorf("record %d: %v", i, added)
 				}
 			}
@@ -44,19 +44,16 @@ func TestYCSB(t *testing.T) {
 	}
 	require.NoError(t, group.Wait())
 	for _, c := range clients {
-		require.EqualValues(t, records, c.ZCard(t.Context(), index).Val())
-		found, err := c.Do(
-			t.Context(), "ZRANGEBYSCORE", index, "1.0E1", "+inf", "LIMIT", 0, 100,
-		).StringSlice()
+		require.EqualValues(t, records, c.Do("ZCARD", index).Int())
+		found, err := c.Do("ZRANGEBYSCORE", index, "1.0E1", "+inf", "LIMIT", 0, 100).Texts()
 		require.NoError(t, err)
 		require.Len(t, found, 100)
 		for i, key := range found {
 			require.Equal(t, name(10+i), key)
 		}
-		require.Equal(t, map[string]string{"field0": "10", "field1": "x"},
-			c.HGetAll(t.Context(), found[0]).Val())
+		require.Equal(t, []any{"field0", "10", "field1", "x"}, c.Do("HGETALL", found[0]).Val())
 	}
-	require.EqualValues(t, 1, clients[0].Del(t.Context(), name(0)).Val())
-	require.EqualValues(t, 1, clients[1].ZRem(t.Context(), index, name(0)).Val())
-	require.EqualValues(t, records-1, clients[2].ZCard(t.Context(), index).Val())
+	require.EqualValues(t, 1, clients[0].Do("DEL", name(0)).Int())
+	require.EqualValues(t, 1, clients[1].Do("ZREM", index, name(0)).Int())
+	require.EqualValues(t, records-1, clients[2].Do("ZCARD", index).Int())
 }

@@ -21,7 +21,7 @@ func TestClients(t *testing.T) {
 	id, err := strconv.Atoi(strings.TrimPrefix(line(t, in), ":"))
 	require.NoError(t, err)
 
-	list := c.ClientList(t.Context()).Val()
+	list := c.Do("CLIENT", "LIST").Text()
 	assert.Equal(t, 2, strings.Count(list, "\n"))
 	assert.Contains(t, list, " name=other ")
 	assert.Contains(t, list, " lib-name=mine ")
@@ -33,25 +33,23 @@ func TestClients(t *testing.T) {
 	} {
 		assert.Regexp(t, "(^| )"+number+"=-?[0-9]+ ", list)
 	}
-	one := c.Do(t.Context(), "client", "list", "id", id, 1000).Val()
+	one := c.Do("client", "list", "id", id, 1000).Val()
 	assert.Contains(t, one, "id="+strconv.Itoa(id)+" ")
 	assert.NotContains(t, one, "\nid=")
-	assert.Empty(t, c.Do(t.Context(), "client", "list", "type", "pubsub").Val())
-	info, err := c.ClientInfo(t.Context()).Result()
-	require.NoError(t, err, "the library reads all that it expects")
-	assert.Equal(t, "client|info", info.LastCmd)
+	assert.Empty(t, c.Do("client", "list", "type", "pubsub").Val())
+	assert.Contains(t, c.Do("CLIENT", "INFO").Text(), " cmd=client|info ")
 
-	filter := func(words ...string) int64 {
-		n, err := c.ClientKillByFilter(t.Context(), words...).Result()
-		require.NoError(t, err, words)
-		return n
+	filter := func(words ...any) int64 {
+		killed := c.Do(append([]any{"CLIENT", "KILL"}, words...)...)
+		require.NoError(t, killed.Err(), words)
+		return killed.Int()
 	}
 	assert.Zero(t, filter("ID", strconv.Itoa(id), "ADDR", "127.0.0.1:1"))
 	assert.Zero(t, filter("TYPE", "pubsub"))
 	assert.EqualValues(t, 1, filter("ID", strconv.Itoa(id), "TYPE", "normal", "SKIPME", "no"))
 	_, err = in.ReadByte()
 	require.ErrorIs(t, err, io.EOF)
-	err = c.ClientKill(t.Context(), other.LocalAddr().String()).Err()
+	err = c.Do("CLIENT", "KILL", other.LocalAddr().String()).Err()
 	require.ErrorContains(t, err, "ERR No such client")
 
 	// Its own connection ends behind the answer.
@@ -60,14 +58,14 @@ func TestClients(t *testing.T) {
 	require.Equal(t, "+OK", line(t, in))
 	_, err = in.ReadByte()
 	require.ErrorIs(t, err, io.EOF)
-	assert.Zero(t, c.Exists(t.Context(), "a").Val())
+	assert.Zero(t, c.Do("EXISTS", "a").Int())
 }
 
 // TestHelp shows that what an error advises is there.
 func TestHelp(t *testing.T) {
 	c := dial(t, start(t, nil))
 	for _, name := range []string{"client", "command", "config"} {
-		lines, err := c.Do(t.Context(), name, "help").StringSlice()
+		lines, err := c.Do(name, "help").Texts()
 		require.NoError(t, err)
 		assert.Contains(t, lines[0], strings.ToUpper(name)+" <subcommand> ")
 		assert.Contains(t, lines, "HELP")

@@ -3,7 +3,7 @@ package redis_test
 import (
 	"testing"
 
-	goredis "github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -25,19 +25,17 @@ func TestPasswordAsRedis(t *testing.T) {
 // TestPasswordOfLibrary connects as client libraries do, by HELLO with AUTH.
 func TestPasswordOfLibrary(t *testing.T) {
 	server := start(t, withPassword)
-	for password, want := range map[string]string{"secret": "", "wrong": "WRONGPASS", "": "NOAUTH"} {
-		client := goredis.NewClient(&goredis.Options{Addr: server.Addr().String(), Password: password})
-		if err := client.Set(t.Context(), "a", password, 0).Err(); want == "" {
-			require.NoError(t, err)
-		} else {
-			require.ErrorContains(t, err, want)
-		}
-		require.NoError(t, client.Close())
+	set := func(password string) error {
+		hello := []any{"HELLO", 2, "AUTH", "default", password}
+		return dial(t, server).Pipeline(hello, []any{"SET", "a", password}).Err()
 	}
+	require.NoError(t, set("secret"))
+	require.ErrorContains(t, set("wrong"), "WRONGPASS")
+	require.ErrorContains(t, dial(t, server).Do("SET", "a", "").Err(), "NOAUTH")
 	stats := server.Stats()
 	assert.Positive(t, stats.Refusals["password"])
 	assert.Equal(t, stats.Refusals["password"], stats.Errors["WRONGPASS"])
-	assert.EqualValues(t, 2, stats.Commands["set"].Calls)
+	assert.EqualValues(t, 3, stats.Commands["set"].Calls)
 }
 
 // TestTLS connects with a certificate, without one, without TLS, and to a server without TLS.
@@ -47,17 +45,12 @@ func TestTLS(t *testing.T) {
 	require.NoError(t, err)
 	server := start(t, func(c *redis.Config) { c.TLS = secured })
 	ping := func(server *redis.Server, files secure.Files) error {
-		options := &goredis.Options{
-			Addr: server.Addr().String(), MaxRetries: -1, DialerRetries: 1,
-			DialTimeout: patience, ReadTimeout: patience,
+		if files.IsZero() {
+			return dial(t, server).Do("PING").Err()
 		}
-		if !files.IsZero() {
-			options.TLSConfig, err = files.Client("127.0.0.1", quiet())
-			require.NoError(t, err)
-		}
-		client := goredis.NewClient(options)
-		defer client.Close()
-		return client.Ping(t.Context()).Err()
+		config, err := files.Client("127.0.0.1", quiet())
+		require.NoError(t, err)
+		return dial(t, server, redigo.DialUseTLS(true), redigo.DialTLSConfig(config)).Do("PING").Err()
 	}
 	files := authority.Client()
 	require.Error(t, ping(server, secure.Files{CA: files.CA}))

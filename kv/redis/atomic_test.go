@@ -1,17 +1,16 @@
 package redis_test
 
 import (
-	"context"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
-	goredis "github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv/kvtest"
 	"paxon/kv/ordered"
 	"paxon/kv/redis"
@@ -39,15 +38,11 @@ func openOrdered(t *testing.T, processes int) (all []*ordered.Engine) {
 const patience = time.Minute
 
 // serveOrdered returns a client of each process.
-func serveOrdered(t *testing.T, processes int) (all []*goredis.Client) {
+func serveOrdered(t *testing.T, processes int) (all []*redistest.Client) {
 	t.Helper()
 	for _, e := range openOrdered(t, processes) {
 		server := start(t, func(c *redis.Config) { c.Engine, c.Timeout = e, patience })
-		client := goredis.NewClient(&goredis.Options{
-			Addr: server.Addr().String(), MaxRetries: -1, ReadTimeout: patience,
-		})
-		t.Cleanup(func() { assert.NoError(t, client.Close()) })
-		all = append(all, client)
+		all = append(all, dial(t, server))
 	}
 	return all
 }
@@ -56,70 +51,57 @@ func serveOrdered(t *testing.T, processes int) (all []*goredis.Client) {
 // them equal. A pipeline raises x before flag.
 func TestAtomic(t *testing.T) {
 	clients := serveOrdered(t, 3)
-	group, ctx := errgroup.WithContext(t.Context())
-	for p, change := range []func(goredis.Pipeliner, int){
-		func(p goredis.Pipeliner, i int) { p.MSet(ctx, "a", i, "b", i) },
-		func(p goredis.Pipeliner, _ int) { p.Del(ctx, "a", "b") },
-		func(p goredis.Pipeliner, _ int) {
-			p.Do(ctx, "MULTI")
-			p.Do(ctx, "INCR", "a")
-			p.Do(ctx, "INCR", "b")
-			p.Do(ctx, "EXEC")
-		},
+	var group errgroup.Group
+	for p, change := range []func(i int) [][]any{
+		func(i int) [][]any { return [][]any{{"MSET", "a", i, "b", i}} },
+		func(int) [][]any { return [][]any{{"DEL", "a", "b"}} },
+		func(int) [][]any { return [][]any{{"MULTI"}, {"INCR", "a"}, {"INCR", "b"}, {"EXEC"}} },
 	} {
 		group.Go(func() error {
 			for i := range 40 {
-				if _, err := clients[p].Pipelined(ctx, func(pipe goredis.Pipeliner) error {
-					pipe.Incr(ctx, "x")
-					pipe.Incr(ctx, "flag")
-					change(pipe, i)
-					return nil
-				}); err != nil {
+				commands := append([][]any{{"INCR", "x"}, {"INCR", "flag"}}, change(i)...)
+				if err := clients[p].Pipeline(commands...).Err(); err != nil {
 					return err
 				}
-				checkAtomic(ctx, t, clients[(p+i)%3])
+				checkAtomic(t, clients[(p+i)%3])
 			}
 			return nil
 		})
 	}
 	require.NoError(t, group.Wait())
-	assert.Equal(t, []any{"120", "120"}, clients[0].MGet(t.Context(), "x", "flag").Val())
+	assert.Equal(t, []any{"120", "120"}, clients[0].Do("MGET", "x", "flag").Val())
 }
 
-func checkAtomic(ctx context.Context, t *testing.T, client *goredis.Client) {
+func checkAtomic(t *testing.T, client *redistest.Client) {
 	t.Helper()
-	var found struct {
-		A    string `redis:"a"`
-		B    string `redis:"b"`
-		X    int    `redis:"x"`
-		Flag int    `redis:"flag"`
+	found, err := client.Do("MGET", "a", "b", "x", "flag").Texts()
+	if !assert.NoError(t, err) {
+		return
 	}
-	assert.NoError(t, client.MGet(ctx, "a", "b", "x", "flag").Scan(&found))
-	assert.Equal(t, found.A, found.B)
-	assert.GreaterOrEqual(t, found.X, found.Flag)
+	assert.Equal(t, found[0], found[1])
+	x, _ := strconv.Atoi(found[2]) // A missing key counts as 0.
+	flag, _ := strconv.Atoi(found[3])
+	assert.GreaterOrEqual(t, x, flag)
 }
 
 // TestLargeAtomic shows that a large sorted set can be in a transaction, and that too large a change does
 // nothing.
 func TestLargeAtomic(t *testing.T) {
-	client, ctx := serveOrdered(t, 1)[0], t.Context()
-	members := make([]goredis.Z, 3000)
-	for i := range members {
-		members[i] = goredis.Z{Score: float64(i), Member: "member " + strconv.Itoa(i)}
+	client := serveOrdered(t, 1)[0]
+	add := []any{"ZADD", "z"}
+	for i := range 3000 {
+		add = append(add, i, "member "+strconv.Itoa(i))
 	}
-	require.NoError(t, client.ZAdd(ctx, "z", members...).Err())
-	_, err := client.TxPipelined(ctx, func(p goredis.Pipeliner) error {
-		p.ZIncrBy(ctx, "z", 5000, "member 1500")
-		return p.Rename(ctx, "z", "board").Err()
-	})
-	require.NoError(t, err)
-	require.NoError(t, client.ZRem(ctx, "board", "member 2999").Err())
-	assert.Equal(t, []string{"member 2998", "member 1500"}, client.ZRange(ctx, "board", -2, -1).Val())
+	require.NoError(t, client.Do(add...).Err())
+	done := client.Transaction([]any{"ZINCRBY", "z", 5000, "member 1500"}, []any{"RENAME", "z", "board"})
+	require.Equal(t, []any{"6500", "OK"}, done.Val())
+	require.NoError(t, client.Do("ZREM", "board", "member 2999").Err())
+	assert.Equal(t, []any{"member 2998", "member 1500"}, client.Do("ZRANGE", "board", -2, -1).Val())
 
 	half := strings.Repeat("x", 1<<19)
-	require.ErrorContains(t, client.MSet(ctx, "a", half, "b", half).Err(), "ERR the change has 1048")
-	assert.Equal(t, []string{"board"}, client.Keys(ctx, "*").Val())
-	assert.Contains(t, client.Info(ctx, "transactions").Val(),
+	require.ErrorContains(t, client.Do("MSET", "a", half, "b", half).Err(), "ERR the change has 1048")
+	assert.Equal(t, []any{"board"}, client.Do("KEYS", "*").Val())
+	assert.Contains(t, client.Do("INFO", "transactions").Text(),
 		"transaction_keys:any\r\ntransactions_committed:1")
 }
 

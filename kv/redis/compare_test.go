@@ -1,7 +1,6 @@
 package redis_test
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -12,14 +11,14 @@ import (
 func TestCompare(t *testing.T) {
 	c := dial(t, start(t, nil))
 	for _, step := range []struct {
-		want string // As the library prints the answer.
+		want string
 		args []any
 	}{
 		{"OK", []any{"SET", "lock", "me", "NX", "PX", 60000}},
 		{"0", []any{"DELIFEQ", "lock", "you"}},
 		{"0", []any{"DELEX", "lock", "IFEQ", "you"}},
 		{"0", []any{"DELEX", "lock", "IFNE", "me"}},
-		{"redis: nil", []any{"SET", "lock", "me", "IFEQ", "you", "PX", 90000}},
+		{"<nil>", []any{"SET", "lock", "me", "IFEQ", "you", "PX", 90000}},
 		{"me", []any{"SET", "lock", "you", "IFEQ", "you", "GET"}},
 		{"OK", []any{"SET", "lock", "me", "ifeq", "me", "EX", 90}},
 		{"90", []any{"TTL", "lock"}},
@@ -27,10 +26,10 @@ func TestCompare(t *testing.T) {
 		{"0", []any{"DELIFEQ", "lock", "me"}},
 		{"0", []any{"DELEX", "lock"}},
 		{"0", []any{"DELEX", "lock", "IFNE", "me"}},
-		{"redis: nil", []any{"SET", "lock", "me", "IFEQ", ""}},
+		{"<nil>", []any{"SET", "lock", "me", "IFEQ", ""}},
 		{"OK", []any{"SET", "lock", "me", "IFNE", "you"}},
 		{"1", []any{"DELEX", "lock", "IFEQ", "me"}},
-		{"redis: nil", []any{"DIGEST", "lock"}},
+		{"<nil>", []any{"DIGEST", "lock"}},
 		{"OK", []any{"SET", "lock", ""}},
 		{"2d06800538d394c2", []any{"DIGEST", "lock"}}, // XXH3 of nothing, as its specification says.
 		{"0", []any{"DELEX", "lock", "IFDNE", "2D06800538D394C2"}},
@@ -53,11 +52,6 @@ func TestCompare(t *testing.T) {
 		{"0", []any{"PAXON.DEL", "a", 0}},
 		{"ERR version is not an integer or out of range", []any{"PAXON.DEL", "a", "x"}},
 	} {
-		answer, err := c.Do(t.Context(), step.args...).Result()
-		text := fmt.Sprint(answer)
-		if err != nil {
-			text = err.Error()
-		}
-		assert.Equal(t, step.want, text, step.args)
+		assert.Equal(t, step.want, printed(c.Do(step.args...)), step.args)
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	goredis "github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
 	"paxon/kv"
@@ -17,28 +16,25 @@ import (
 // A transaction may go through 64 KB here, which is four times its two collections. So each is encoded once.
 func TestATransactionOpensEachCollectionOnce(t *testing.T) {
 	const members = 400
-	ctx := t.Context()
 	client := dial(t, start(t, func(c *redis.Config) {
 		c.Engine, c.Limits.Answer = kvtest.NewTransactional(), 64<<10
 	}))
 	for round := range 2 {
-		var last *goredis.FloatCmd
-		_, err := client.TxPipelined(ctx, func(p goredis.Pipeliner) error {
-			for i := range members {
-				name := fmt.Sprint("player:", i)
-				p.ZIncrBy(ctx, "board", float64(i), name)
-				p.HSet(ctx, "names", name, round)
-				p.Do(ctx, "EXPIRE", "board", 1000)
-				last = p.ZScore(ctx, "board", name)
-			}
-			return nil
-		})
-		require.NoError(t, err)
-		require.EqualValues(t, (round+1)*(members-1), last.Val())
+		var commands [][]any
+		for i := range members {
+			name := fmt.Sprint("player:", i)
+			commands = append(commands,
+				[]any{"ZINCRBY", "board", i, name}, []any{"HSET", "names", name, round},
+				[]any{"EXPIRE", "board", 1000}, []any{"ZSCORE", "board", name})
+		}
+		done := client.Transaction(commands...)
+		require.NoError(t, done.Err())
+		require.NotContains(t, printed(done), "ERR")
+		require.Equal(t, fmt.Sprint((round+1)*(members-1)), done.Val().([]any)[len(commands)-1])
 	}
-	require.EqualValues(t, members, client.ZCard(ctx, "board").Val())
-	require.EqualValues(t, members, client.HLen(ctx, "names").Val())
-	require.Positive(t, client.TTL(ctx, "board").Val())
+	require.EqualValues(t, members, client.Do("ZCARD", "board").Int())
+	require.EqualValues(t, members, client.Do("HLEN", "names").Int())
+	require.Positive(t, client.Do("TTL", "board").Int())
 }
 
 // Each value grows to some 5 KB, and the transaction may go through 64 KB. So no length and no APPEND counts

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 	"github.com/sirupsen/logrus"
 
 	"paxon/kv"
@@ -23,11 +23,13 @@ func Example() {
 		panic(err)
 	}
 	defer func() { _ = server.Close(context.Background()) }()
-	client := redis.NewClient(&redis.Options{Addr: server.Addr().String()})
+	client, err := redis.Dial("tcp", server.Addr().String())
+	if err != nil {
+		panic(err)
+	}
 	defer func() { _ = client.Close() }()
-	ctx := context.Background()
-	fmt.Println(client.Set(ctx, "count", 41, 0).Result())
-	fmt.Println(client.Incr(ctx, "count").Result())
+	fmt.Println(client.Do("SET", "count", 41))
+	fmt.Println(client.Do("INCR", "count"))
 	// Output:
 	// OK <nil>
 	// 42 <nil>

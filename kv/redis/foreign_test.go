@@ -14,7 +14,7 @@ import (
 func TestHTTP(t *testing.T) {
 	server := start(t, nil)
 	client := dial(t, server)
-	require.NoError(t, client.Set(t.Context(), "precious", "1", 0).Err())
+	require.NoError(t, client.Do("SET", "precious", "1").Err())
 	for _, method := range []string{http.MethodPost, http.MethodPut, http.MethodGet} {
 		body := strings.NewReader("\r\nFLUSHALL\r\nSET planted yes\r\n")
 		url := "http://" + server.Addr().String() + "/"
@@ -27,6 +27,6 @@ func TestHTTP(t *testing.T) {
 		}
 		require.Error(t, err, method)
 	}
-	assert.Equal(t, "1", client.Get(t.Context(), "precious").Val())
-	assert.Zero(t, client.Exists(t.Context(), "planted").Val())
+	assert.Equal(t, "1", client.Do("GET", "precious").Val())
+	assert.Zero(t, client.Do("EXISTS", "planted").Int())
 }

@@ -470,7 +470,7 @@ func TestDisconnect(t *testing.T) {
 	server := start(t, func(c *redis.Config) { c.Engine = engine })
 	c := dial(t, server)
 	for _, order := range []string{"CONNECTION", "KEY"} {
-		require.NoError(t, c.FlushAll(t.Context()).Err())
+		require.NoError(t, c.Do("FLUSHALL").Err())
 		conn, in := raw(t, server)
 		write(t, conn, "PAXON.ORDER "+order+"\r\n")
 		require.Equal(t, "+OK", line(t, in))
@@ -483,11 +483,11 @@ func TestDisconnect(t *testing.T) {
 		require.NoError(t, conn.(*net.TCPConn).SetLinger(-1))
 		require.NoError(t, conn.Close())
 		require.Eventually(t, func() bool {
-			return strings.Contains(c.Info(t.Context(), "clients").Val(), "connected_clients:1\r\n")
+			return strings.Contains(c.Do("INFO", "clients").Text(), "connected_clients:1\r\n")
 		}, 10*time.Second, time.Millisecond)
 		for i := range 10 {
-			assert.Equal(t, strconv.Itoa(whole/10), c.Get(t.Context(), strconv.Itoa(i)).Val())
+			assert.Equal(t, strconv.Itoa(whole/10), c.Do("GET", strconv.Itoa(i)).Val())
 		}
-		assert.EqualValues(t, 10, c.DBSize(t.Context()).Val())
+		assert.EqualValues(t, 10, c.Do("DBSIZE").Int())
 	}
 }

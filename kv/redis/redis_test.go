@@ -6,11 +6,12 @@ import (
 	"testing"
 	"time"
 
-	goredis "github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv"
 	"paxon/kv/kvtest"
 	"paxon/kv/redis"
@@ -52,10 +53,7 @@ func start(tb testing.TB, adapt func(*redis.Config)) *redis.Server {
 	return server
 }
 
-// dial is a client library of others, as programs use it.
-func dial(tb testing.TB, server *redis.Server) *goredis.Client {
+func dial(tb testing.TB, server *redis.Server, options ...redigo.DialOption) *redistest.Client {
 	tb.Helper()
-	client := goredis.NewClient(&goredis.Options{Addr: server.Addr().String(), MaxRetries: -1})
-	tb.Cleanup(func() { assert.NoError(tb, client.Close()) })
-	return client
+	return redistest.Dial(tb, server.Addr().String(), options...)
 }

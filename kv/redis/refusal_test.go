@@ -7,7 +7,6 @@ import (
 	"sync/atomic"
 	"testing"
 
-	goredis "github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -144,19 +143,20 @@ func TestARepeatedKeyIsOneKey(t *testing.T) {
 }
 
 func TestASortedSetIsSpreadOnlyWithSplitCommands(t *testing.T) {
-	members := make([]goredis.Z, 800)
+	const members = 800
+	add := []any{"ZADD", "z"}
 	for i := range members {
-		members[i] = goredis.Z{Score: float64(i), Member: strings.Repeat("m", 20) + strconv.Itoa(i)}
+		add = append(add, i, strings.Repeat("m", 20)+strconv.Itoa(i))
 	}
 	whole := dial(t, unsplit(t, kvtest.NewMemory()))
-	require.NoError(t, whole.ZAdd(t.Context(), "z", members...).Err())
-	assert.EqualValues(t, len(members), whole.ZCard(t.Context(), "z").Val())
-	assert.Contains(t, whole.Info(t.Context(), "keyspace").Val(), "keys=1,")
+	require.NoError(t, whole.Do(add...).Err())
+	assert.EqualValues(t, members, whole.Do("ZCARD", "z").Int())
+	assert.Contains(t, whole.Do("INFO", "keyspace").Text(), "keys=1,")
 
 	// Another server, without the setting, finds a set that is spread already.
 	engine := kvtest.NewMemory()
 	splitting := dial(t, start(t, func(c *redis.Config) { c.Engine = engine }))
-	require.NoError(t, splitting.ZAdd(t.Context(), "z", members...).Err())
+	require.NoError(t, splitting.Do(add...).Err())
 	ask := talk(t, unsplit(t, engine))
 	for _, command := range []string{
 		"ZADD z 1 a 2 b", "ZREM z a b", "ZMSCORE z a b", "ZCARD z", "ZCOUNT z 0 1", "ZSCAN z 0",

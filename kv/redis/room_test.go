@@ -8,11 +8,11 @@ import (
 	"sync"
 	"testing"
 
-	goredis "github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/harness/allocated"
+	"paxon/internal/harness/redistest"
 	"paxon/kv"
 	"paxon/kv/kvtest"
 	"paxon/kv/redis"
@@ -24,7 +24,7 @@ const (
 )
 
 // eachRoom runs a test on both kinds of engine. The hash h and the connection's name are long.
-func eachRoom(t *testing.T, test func(*testing.T, *goredis.Conn)) {
+func eachRoom(t *testing.T, test func(*testing.T, *redistest.Client)) {
 	t.Helper()
 	for name, engine := range map[string]kv.Engine{
 		"memory": kvtest.NewMemory(), "ordered": openOrdered(t, 1)[0],
@@ -33,29 +33,21 @@ func eachRoom(t *testing.T, test func(*testing.T, *goredis.Conn)) {
 			c := dial(t, start(t, func(c *redis.Config) {
 				c.Engine, c.Timeout = engine, patience
 				c.Limits = redis.Limits{Value: 2 * roomValue, Answer: roomAnswer}
-			})).Conn()
-			defer c.Close()
+			}))
 			long := strings.Repeat("x", roomValue)
-			require.NoError(t, c.HSet(t.Context(), "h", "f", long).Err())
-			require.NoError(t, c.ClientSetName(t.Context(), long).Err())
+			require.NoError(t, c.Do("HSET", "h", "f", long).Err())
+			require.NoError(t, c.Do("CLIENT", "SETNAME", long).Err())
 			test(t, c)
 		})
 	}
 }
 
 // exec sends commands as a transaction, and returns the answer to each.
-func exec(t *testing.T, c *goredis.Conn, commands ...[]any) []any {
+func exec(t *testing.T, c *redistest.Client, commands ...[]any) []any {
 	t.Helper()
-	p := c.Pipeline()
-	p.Do(t.Context(), "multi")
-	for _, command := range commands {
-		p.Do(t.Context(), command...)
-	}
-	last := p.Do(t.Context(), "exec")
-	_, err := p.Exec(t.Context())
-	require.NoError(t, err)
-	answers, err := last.Slice()
-	require.NoError(t, err)
+	done := c.Transaction(commands...)
+	require.NoError(t, done.Err())
+	answers := done.Val().([]any)
 	require.Len(t, answers, len(commands))
 	return answers
 }
@@ -64,10 +56,10 @@ func hmget(times int) []any { return append([]any{"hmget", "h"}, slices.Repeat([
 
 // TestALongAnswerIsNotBuilt shows KR4. Each request asks for 250 MiB.
 func TestALongAnswerIsNotBuilt(t *testing.T) {
-	eachRoom(t, func(t *testing.T, c *goredis.Conn) {
+	eachRoom(t, func(t *testing.T, c *redistest.Client) {
 		t.Helper()
 		assert.Less(t, allocated.By(func() {
-			assert.ErrorContains(t, c.Do(t.Context(), hmget(1000)...).Err(), "ask for less")
+			assert.ErrorContains(t, c.Do(hmget(1000)...).Err(), "ask for less")
 		}), 4*roomAnswer)
 		for _, command := range [][]any{{"client", "getname"}, {"client", "info"}, {"client", "list"}} {
 			assert.Less(t, allocated.By(func() {
@@ -79,13 +71,13 @@ func TestALongAnswerIsNotBuilt(t *testing.T) {
 		answers := exec(t, c, slices.Repeat([][]any{{"command"}}, 500)...)
 		assert.IsType(t, []any{}, answers[0])
 		assert.Contains(t, fmt.Sprint(answers[499]), "this answer is left out")
-		assert.NoError(t, c.Do(t.Context(), hmget(3)...).Err(), "the next answer has all the room")
+		assert.NoError(t, c.Do(hmget(3)...).Err(), "the next answer has all the room")
 	})
 }
 
 // TestExecTellsWhatHasTakenEffect shows KR3: no error hides a change, and so makes a client repeat it.
 func TestExecTellsWhatHasTakenEffect(t *testing.T) {
-	eachRoom(t, func(t *testing.T, c *goredis.Conn) {
+	eachRoom(t, func(t *testing.T, c *redistest.Client) {
 		t.Helper()
 		incr := []any{"hincrby", "h", "n", 1}
 		answers := exec(t, c, hmget(5), incr)
@@ -104,9 +96,9 @@ func TestExecTellsWhatHasTakenEffect(t *testing.T) {
 
 func TestAChangeWithALongAnswerSaysThatItIsDone(t *testing.T) {
 	c := dial(t, start(t, func(c *redis.Config) { c.Limits.Answer = 1000 }))
-	require.NoError(t, c.Set(t.Context(), "a", strings.Repeat("x", 2000), 0).Err())
-	assert.ErrorContains(t, c.GetDel(t.Context(), "a").Err(), "ERR the command was carried out")
-	assert.Zero(t, c.Exists(t.Context(), "a").Val())
+	require.NoError(t, c.Do("SET", "a", strings.Repeat("x", 2000)).Err())
+	assert.ErrorContains(t, c.Do("GETDEL", "a").Err(), "ERR the command was carried out")
+	assert.Zero(t, c.Do("EXISTS", "a").Int())
 }
 
 // weighing is an engine that adds up the items of each pipeline.

@@ -121,7 +121,7 @@ func TestLimits(t *testing.T) {
 		{"ERR the answer would have more than 250 bytes, ask for less", []any{"command"}},
 		{"", []any{"ping"}},
 	} {
-		err := c.Do(t.Context(), step.args...).Err()
+		err := c.Do(step.args...).Err()
 		if step.want == "" {
 			require.NoError(t, err, step.args[0])
 		} else {
@@ -129,10 +129,10 @@ func TestLimits(t *testing.T) {
 		}
 	}
 	for i := range 30 {
-		require.NoError(t, c.Set(t.Context(), fmt.Sprintf("key %d", i+100), "x", 0).Err())
+		require.NoError(t, c.Do("SET", fmt.Sprintf("key %d", i+100), "x").Err())
 	}
-	assert.ErrorContains(t, c.Keys(t.Context(), "*").Err(), "ERR the answer would have more than")
-	assert.NoError(t, c.FlushAll(t.Context()).Err())
+	assert.ErrorContains(t, c.Do("KEYS", "*").Err(), "ERR the answer would have more than")
+	assert.NoError(t, c.Do("FLUSHALL").Err())
 
 	conn, in := raw(t, server)
 	write(t, conn, "del 1 2 3 4 5 6 7 8\r\nping\r\n")
@@ -156,11 +156,11 @@ func TestUnknown(t *testing.T) {
 	c := dial(t, start(t, func(c *redis.Config) {
 		c.Engine, c.Timeout = engine, 50*time.Millisecond
 	}))
-	assert.EqualError(t, c.Get(t.Context(), "a").Err(),
+	assert.EqualError(t, c.Do("GET", "a").Err(),
 		"TRYAGAIN the outcome is not known: no answer from enough processes within 50ms")
 	go func() { engine.answer <- errors.New("the disk is full") }()
-	assert.EqualError(t, c.Get(t.Context(), "a").Err(), "TRYAGAIN the outcome is not known: the disk is full")
-	assert.NoError(t, c.Set(t.Context(), "a", "x", 0).Err())
+	assert.EqualError(t, c.Do("GET", "a").Err(), "TRYAGAIN the outcome is not known: the disk is full")
+	assert.NoError(t, c.Do("SET", "a", "x").Err())
 }
 
 // failing is an engine that cannot serve.
@@ -211,12 +211,12 @@ func TestNoMajority(t *testing.T) {
 			for word := range strings.FieldsSeq(command) {
 				args = append(args, word)
 			}
-			err := c.Do(t.Context(), args...).Err()
+			err := c.Do(args...).Err()
 			assert.EqualError(t, err, code+" the outcome is not known: no majority", command)
 		}
 	}
 	for _, command := range []string{"ping", "info", "command"} {
-		assert.NoError(t, c.Do(t.Context(), command).Err(), command)
+		assert.NoError(t, c.Do(command).Err(), command)
 	}
 }
 
@@ -230,8 +230,8 @@ func TestForeign(t *testing.T) {
 	require.NoError(t, err)
 	c := dial(t, start(t, func(c *redis.Config) { c.Engine = engine }))
 	for _, err := range []error{
-		c.Get(t.Context(), "a").Err(), c.Set(t.Context(), "a", "x", 0).Err(),
-		c.Incr(t.Context(), "a").Err(), c.MGet(t.Context(), "a", "b").Err(),
+		c.Do("GET", "a").Err(), c.Do("SET", "a", "x").Err(),
+		c.Do("INCR", "a").Err(), c.Do("MGET", "a", "b").Err(),
 	} {
 		assert.ErrorContains(t, err, "ERR an item begins with format 63, expected 1 to 8")
 	}
@@ -306,12 +306,12 @@ func TestUnread(t *testing.T) {
 		c.Engine = &counting{c.Engine, &carried}
 	})
 	c := dial(t, server)
-	require.NoError(t, c.Set(t.Context(), "a", strings.Repeat("x", 1<<20), 0).Err())
+	require.NoError(t, c.Do("SET", "a", strings.Repeat("x", 1<<20)).Err())
 	conn, _ := raw(t, server)
 	const asked = 1000
 	write(t, conn, strings.Repeat("GET a\r\nGET b\r\n", asked))
 	require.Eventually(t, func() bool {
-		return strings.Contains(c.Info(t.Context(), "clients").Val(), "connected_clients:1\r\n")
+		return strings.Contains(c.Do("INFO", "clients").Text(), "connected_clients:1\r\n")
 	}, 10*time.Second, 5*time.Millisecond)
 	assert.Less(t, carried.Load(), int64(100), "commands carried out for nobody")
 }

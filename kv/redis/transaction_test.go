@@ -1,16 +1,15 @@
 package redis_test
 
 import (
-	"context"
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
-	goredis "github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
@@ -40,7 +39,7 @@ func TestTransactionRefused(t *testing.T) {
 		"MULTI\r\n" + strings.Repeat("INCR acct\r\n", 50) + "EXEC\r\n":        "-EXECABORT ",
 		"MULTI\r\n" + strings.Repeat("SET acct "+long+"\r\n", 3) + "EXEC\r\n": "-EXECABORT ",
 	} {
-		require.NoError(t, client.MSet(t.Context(), "acct", 100, "other", 0).Err())
+		require.NoError(t, client.Do("MSET", "acct", 100, "other", 0).Err())
 		conn, in := raw(t, server)
 		write(t, conn, text)
 		require.NoError(t, conn.(*net.TCPConn).CloseWrite())
@@ -48,19 +47,16 @@ func TestTransactionRefused(t *testing.T) {
 		require.NoError(t, err)
 		answers := strings.Split(strings.TrimSuffix(string(all), "\r\n"), "\r\n")
 		assert.Contains(t, answers[len(answers)-1], last, text)
-		assert.Equal(t, []any{"100", "0"}, client.MGet(t.Context(), "acct", "other").Val(), text)
+		assert.Equal(t, []any{"100", "0"}, client.Do("MGET", "acct", "other").Val(), text)
 	}
 }
 
 // TestCrossSlot shows how a client library sees a transaction on two keys.
 func TestCrossSlot(t *testing.T) {
 	client := dial(t, start(t, nil))
-	_, err := client.TxPipelined(t.Context(), func(p goredis.Pipeliner) error {
-		p.Incr(t.Context(), "a")
-		return p.Incr(t.Context(), "b").Err()
-	})
+	err := client.Transaction([]any{"INCR", "a"}, []any{"INCR", "b"}).Err()
 	require.ErrorContains(t, err, "CROSSSLOT Keys in request don't hash to the same slot")
-	assert.Zero(t, client.Exists(t.Context(), "a", "b").Val())
+	assert.Zero(t, client.Do("EXISTS", "a", "b").Int())
 }
 
 // TestTransactionSize shows KR4: many small commands on a long value exceed the limit of a transaction.
@@ -69,19 +65,16 @@ func TestTransactionSize(t *testing.T) {
 		c.Limits = redis.Limits{Key: 10, Value: 1000, Answer: 4000}
 	}))
 	for _, command := range [][]any{{"SETRANGE", "a", 0, "y"}, {"GETSET", "a", "y"}} {
-		require.NoError(t, client.Set(t.Context(), "a", strings.Repeat("x", 900), 0).Err())
-		_, err := client.TxPipelined(t.Context(), func(p goredis.Pipeliner) error {
-			for range 10 {
-				p.Do(t.Context(), command...)
-			}
-			return p.Append(t.Context(), "a", strings.Repeat("x", 900)).Err()
-		})
+		require.NoError(t, client.Do("SET", "a", strings.Repeat("x", 900)).Err())
+		commands := slices.Repeat([][]any{command}, 10)
+		commands = append(commands, []any{"APPEND", "a", strings.Repeat("x", 900)})
+		done := client.Transaction(commands...)
 		if command[0] == "GETSET" { // It leaves little, and so may go on.
-			require.NoError(t, err)
+			require.EqualValues(t, 901, done.Val().([]any)[10])
 			continue
 		}
-		require.ErrorContains(t, err, "ERR the transaction reads and writes more than 4000 bytes")
-		assert.EqualValues(t, 900, client.StrLen(t.Context(), "a").Val())
+		require.ErrorContains(t, done.Err(), "ERR the transaction reads and writes more than 4000 bytes")
+		assert.EqualValues(t, 900, client.Do("STRLEN", "a").Int())
 	}
 }
 
@@ -89,47 +82,45 @@ func TestTransactionSize(t *testing.T) {
 func TestRateLimiter(t *testing.T) {
 	client := dial(t, start(t, nil))
 	for want := range int64(3) {
-		var n *goredis.IntCmd
-		_, err := client.TxPipelined(t.Context(), func(p goredis.Pipeliner) error {
-			n = p.Incr(t.Context(), "visits")
-			return p.ExpireNX(t.Context(), "visits", time.Hour).Err()
-		})
-		require.NoError(t, err)
-		assert.Equal(t, want+1, n.Val())
+		done := client.Transaction([]any{"INCR", "visits"}, []any{"EXPIRE", "visits", 3600, "NX"})
+		require.NoError(t, done.Err())
+		assert.Equal(t, want+1, done.Val().([]any)[0])
 	}
-	assert.Positive(t, client.TTL(t.Context(), "visits").Val())
+	assert.Positive(t, client.Do("TTL", "visits").Int())
 }
 
 // TestOptimistic makes clients count by WATCH, GET and a transaction. Each number appears once.
 func TestOptimistic(t *testing.T) {
-	client := dial(t, start(t, nil))
+	server := start(t, nil)
 	const clients, each = 4, 25
-	count := func(ctx context.Context) error {
-		return client.Watch(ctx, func(tx *goredis.Tx) error {
-			n, err := tx.Get(ctx, "n").Int()
-			if err != nil && !errors.Is(err, goredis.Nil) {
+	count := func() error {
+		conn, err := redigo.Dial("tcp", server.Addr().String())
+		if err != nil {
+			return err
+		}
+		defer conn.Close()
+		for done := 0; done < each; {
+			_ = conn.Send("WATCH", "n") // The next Do returns the errors of Send.
+			n, err := redigo.Int(conn.Do("GET", "n"))
+			if err != nil && !errors.Is(err, redigo.ErrNil) {
 				return err
 			}
-			_, err = tx.TxPipelined(ctx, func(p goredis.Pipeliner) error {
-				return p.Set(ctx, "n", n+1, 0).Err()
-			})
-			return err
-		}, "n")
+			_ = conn.Send("MULTI")
+			_ = conn.Send("SET", "n", n+1)
+			replies, err := conn.Do("EXEC")
+			if err != nil {
+				return err
+			}
+			if replies != nil {
+				done++
+			}
+		}
+		return nil
 	}
 	var group errgroup.Group
 	for range clients {
-		group.Go(func() error {
-			for done := 0; done < each; {
-				err := count(t.Context())
-				if err == nil {
-					done++
-				} else if !errors.Is(err, goredis.TxFailedErr) {
-					return err
-				}
-			}
-			return nil
-		})
+		group.Go(count)
 	}
 	require.NoError(t, group.Wait())
-	assert.Equal(t, strconv.Itoa(clients*each), client.Get(t.Context(), "n").Val())
+	assert.Equal(t, strconv.Itoa(clients*each), dial(t, server).Do("GET", "n").Val())
 }

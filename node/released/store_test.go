@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
 	"paxon/node/backup"
 	"paxon/node/released"
@@ -21,21 +21,17 @@ import (
 const patience = time.Minute
 
 // serve starts a process of the store, and returns a client of it.
-func serve(t *testing.T, config host.Config) *redis.Client {
+func serve(t *testing.T, config host.Config) *redistest.Client {
 	t.Helper()
 	config.Redis, config.Logger = "127.0.0.1:0", quiet()
 	p, err := host.Open(config)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, p.Close()) })
-	c := redis.NewClient(&redis.Options{
-		Addr: p.Clients().String(), Protocol: 2, DisableIdentity: true, MaxRetries: -1, ReadTimeout: -1,
-	})
-	t.Cleanup(func() { _ = c.Close() })
-	return c
+	return redistest.Dial(t, p.Clients().String())
 }
 
 // founders starts p1 to p3 of a store.
-func founders(t *testing.T, dir, engine string) (clients []*redis.Client) {
+func founders(t *testing.T, dir, engine string) (clients []*redistest.Client) {
 	t.Helper()
 	all := peers(t)
 	for id := process.ID(1); id <= processes; id++ {
@@ -48,42 +44,34 @@ func founders(t *testing.T, dir, engine string) (clients []*redis.Client) {
 }
 
 // requireStrings requires that all processes have the keys of the file keys, and can change them.
-func requireStrings(t *testing.T, dir string, clients ...*redis.Client) {
+func requireStrings(t *testing.T, dir string, clients ...*redistest.Client) {
 	t.Helper()
 	keys := lines(t, filepath.Join(dir, "keys"))
 	require.Len(t, keys, 33)
 	for _, c := range clients {
 		for _, line := range keys {
 			key, value, _ := strings.Cut(line, "=")
-			found, err := c.Get(t.Context(), key).Result()
-			if value == "" {
-				require.ErrorIs(t, err, redis.Nil, key)
-				continue
-			}
-			require.NoError(t, err, key)
-			require.Equal(t, value, found, key)
+			found := c.Do("GET", key)
+			require.NoError(t, found.Err(), key)
+			require.Equal(t, value == "", found.Val() == nil, key)
+			require.Equal(t, value, found.Text(), key)
 		}
-		left, err := c.TTL(t.Context(), "session").Result()
-		require.NoError(t, err)
-		require.Positive(t, left)
+		require.Positive(t, c.Do("TTL", "session").Int())
 	}
 	for i, c := range clients {
-		count, err := c.Incr(t.Context(), "count").Result()
-		require.NoError(t, err)
-		require.EqualValues(t, 31+i, count)
-		require.NoError(t, c.Set(t.Context(), "gone", "back", 0).Err())
+		require.EqualValues(t, 31+i, c.Do("INCR", "count").Int())
+		require.NoError(t, c.Do("SET", "gone", "back").Err())
 	}
 }
 
 // requireCollections requires the hash and the sorted set that the script write has made.
-func requireCollections(t *testing.T, c *redis.Client, user map[string]string) {
+func requireCollections(t *testing.T, c *redistest.Client, user map[string]string) {
 	t.Helper()
-	hash, err := c.HGetAll(t.Context(), "user").Result()
-	require.NoError(t, err)
-	require.Equal(t, user, hash)
-	set, err := c.ZRangeWithScores(t.Context(), "board", 0, -1).Result()
-	require.NoError(t, err)
-	require.Equal(t, []redis.Z{{Score: 1.5, Member: "a"}, {Score: 2, Member: "b"}}, set)
+	require.EqualValues(t, len(user), c.Do("HLEN", "user").Int())
+	for field, value := range user {
+		require.Equal(t, value, c.Do("HGET", "user", field).Val())
+	}
+	require.Equal(t, []any{"a", "1.5", "b", "2"}, c.Do("ZRANGE", "board", 0, -1, "WITHSCORES").Val())
 }
 
 // Every key that a released build has stored is there, and can be changed.
@@ -107,7 +95,7 @@ func TestEngines(t *testing.T) {
 			requireStrings(t, dir, restored)
 			requireCollections(t, restored, user)
 
-			var clients []*redis.Client
+			var clients []*redistest.Client
 			if engine == "generalized" {
 				clients = founders(t, dir, engine)
 			} else {
@@ -128,7 +116,7 @@ func TestEngines(t *testing.T) {
 func TestFounded(t *testing.T) {
 	dir := released.Unpack(t, "founded")
 	all := peers(t)
-	var clients []*redis.Client
+	var clients []*redistest.Client
 	for id := process.ID(1); id <= processes; id++ {
 		clients = append(clients, serve(t, host.Config{
 			Cluster: "released", Process: id, Dir: filepath.Join(dir, id.String()), Peers: all,
@@ -152,7 +140,7 @@ func TestBound(t *testing.T) {
 }
 
 // restore starts a store of one process on a backup.
-func restore(t *testing.T, path string) *redis.Client {
+func restore(t *testing.T, path string) *redistest.Client {
 	t.Helper()
 	whole, err := os.ReadFile(path)
 	require.NoError(t, err)

@@ -13,11 +13,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/api"
@@ -151,9 +152,8 @@ func TestAStoreWithAPassword(t *testing.T) {
 	p, err := host.Open(config)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, p.Close()) }()
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), Password: "secret", ReadTimeout: -1})
-	require.NoError(t, client.Set(t.Context(), "colour", "green", 0).Err())
-	require.NoError(t, client.Close())
+	client := redistest.Dial(t, p.Clients().String(), redigo.DialPassword("secret"))
+	require.NoError(t, client.Do("SET", "colour", "green").Err())
 
 	b := command(t, fmt.Sprint("redis://", p.Clients()))
 	require.ErrorContains(t, b.Take(t.Context(), pipe, Streams{Out: io.Discard}), "see --password-file")

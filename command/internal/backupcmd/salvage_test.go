@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
 	"paxon/machine"
 	"paxon/node"
@@ -35,9 +35,8 @@ func stoppedStore(t *testing.T, engine string) string {
 	p, err := host.Open(config)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, p.Close()) }()
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), ReadTimeout: -1})
-	require.NoError(t, client.Set(t.Context(), "colour", "green", 0).Err())
-	require.NoError(t, client.Close())
+	client := redistest.Dial(t, p.Clients().String())
+	require.NoError(t, client.Do("SET", "colour", "green").Err())
 	return config.Dir
 }
 

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
 	"paxon/kv/host"
 	"paxon/node"
@@ -29,7 +29,7 @@ type store struct {
 	engine       engine
 	configs      []host.Config // By number − 1, as the next two.
 	processes    []*host.Process
-	clients      []*redis.Client
+	clients      []*redistest.Client
 	acknowledged map[string]string
 }
 
@@ -64,29 +64,24 @@ func (s *store) add(c host.Config) {
 	s.clients = append(s.clients, client)
 }
 
-func (s *store) open(c host.Config) (*host.Process, *redis.Client) {
+func (s *store) open(c host.Config) (*host.Process, *redistest.Client) {
 	p, err := host.Open(c)
 	require.NoError(s.t, err)
-	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), MaxRetries: -1, ReadTimeout: -1})
-	s.t.Cleanup(func() {
-		require.NoError(s.t, client.Close())
-		require.NoError(s.t, p.Close())
-	})
-	return p, client
+	s.t.Cleanup(func() { require.NoError(s.t, p.Close()) })
+	return p, redistest.Dial(s.t, p.Clients().String())
 }
 
 // write sets new keys, changes an old one, and deletes another.
-func (s *store) write(c *redis.Client) {
-	ctx, before := s.t.Context(), len(s.acknowledged)
-	prefix := fmt.Sprint("key", before, "-")
+func (s *store) write(c *redistest.Client) {
+	prefix := fmt.Sprint("key", len(s.acknowledged), "-")
 	for i := range 10 {
 		key := fmt.Sprint(prefix, i)
-		require.NoError(s.t, c.Set(ctx, key, "value of "+key, 0).Err())
+		require.NoError(s.t, c.Do("SET", key, "value of "+key).Err())
 		s.acknowledged[key] = "value of " + key
 	}
-	require.NoError(s.t, c.Set(ctx, "changed", prefix, 0).Err())
+	require.NoError(s.t, c.Do("SET", "changed", prefix).Err())
 	s.acknowledged["changed"] = prefix
-	require.NoError(s.t, c.Del(ctx, prefix+"0").Err())
+	require.NoError(s.t, c.Do("DEL", prefix+"0").Err())
 	delete(s.acknowledged, prefix+"0")
 }
 
@@ -152,21 +147,19 @@ func (s *store) join() {
 		Cluster: first.Cluster, Process: 3, Join: true, Dir: filepath.Join(s.t.TempDir(), "data"),
 		Peers: map[process.ID]string{1: first.Peers[1], 3: addresses[0]},
 	})
-	require.NoError(s.t, s.clients[0].Do(s.t.Context(), "PAXON.MEMBERS", "ADD", 3, addresses[0]).Err())
-	serves := func() bool { return s.clients[2].Exists(s.t.Context(), "changed").Err() == nil }
+	require.NoError(s.t, s.clients[0].Do("PAXON.MEMBERS", "ADD", 3, addresses[0]).Err())
+	serves := func() bool { return s.clients[2].Do("EXISTS", "changed").Err() == nil }
 	require.Eventually(s.t, serves, patience, time.Millisecond, "the newcomer does not learn of the change")
 }
 
 func (s *store) compare() {
 	s.write(s.clients[len(s.clients)-1])
-	ctx := s.t.Context()
 	for i, c := range s.clients {
-		keys, err := c.Keys(ctx, "*").Result()
+		keys, err := c.Do("KEYS", "*").Texts()
 		require.NoError(s.t, err)
 		found := map[string]string{}
 		for _, key := range keys {
-			found[key], err = c.Get(ctx, key).Result()
-			require.NoError(s.t, err)
+			found[key] = c.Do("GET", key).Text()
 		}
 		require.Equal(s.t, s.acknowledged, found, "at p%d", i+1)
 	}
