@@ -9,19 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
-	"paxon/caspaxos/caspaxostest"
-	"paxon/conformance"
 	"paxon/seasons"
 	"paxon/seasons/summer"
 	"paxon/sim"
 )
-
-// The scripts of the suite hold: what goes wrong in them are late and lost messages, crashes, and slow disks.
-func TestScripts(t *testing.T) {
-	a := conformance.CrashRecovery()
-	a.Layers = []string{conformance.Script}
-	caspaxostest.Run(t, caspaxostest.Ours, a)
-}
 
 // traced is what happens in the cluster from now on, as package sim writes it.
 func (c *cluster) traced() *bytes.Buffer {

@@ -11,6 +11,8 @@ import (
 	"paxon/tob"
 )
 
+type ids = []process.ID
+
 // newAuxiliary makes p1 the auxiliary of p2 and p3.
 func newAuxiliary(t *testing.T) cast {
 	t.Helper()

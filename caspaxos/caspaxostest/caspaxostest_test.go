@@ -34,3 +34,10 @@ func BenchmarkHunt(b *testing.B) {
 	b.ReportMetric(float64(seed)/b.Elapsed().Seconds(), "runs/s")
 	b.ReportMetric(float64(events)/b.Elapsed().Seconds(), "events/s")
 }
+
+// The scripts also hold with the usual number of processes.
+func TestOursInScripts(t *testing.T) {
+	a := conformance.CrashRecovery()
+	a.Layers = []string{conformance.Script}
+	caspaxostest.Run(t, caspaxostest.Ours, a)
+}

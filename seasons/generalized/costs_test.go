@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/process"
-	"paxon/seasons/internal/seasontest"
 	"paxon/sim/costs"
 )
 
@@ -17,7 +16,7 @@ import (
 func TestCosts(t *testing.T) {
 	for n := 3; n <= 5; n++ {
 		count := func(name string) costs.Costs {
-			c, err := costs.Count(costs.Config{Variant: seasontest.Variant(t, name), Processes: n, Window: 1})
+			c, err := costs.Count(costs.Config{Variant: variant(t, name), Processes: n, Window: 1})
 			require.NoError(t, err)
 			return c
 		}

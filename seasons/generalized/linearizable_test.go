@@ -14,7 +14,6 @@ import (
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/seasons/generalized"
-	"paxon/seasons/internal/seasontest"
 	"paxon/tob"
 )
 
@@ -116,7 +115,7 @@ func runsAreLinearizable(t *testing.T, seeds uint64) {
 	t.Helper()
 	for _, name := range recoveries() {
 		for seed := range seeds {
-			require.Empty(t, linearize(t, seasontest.Variant(t, name), seed), "%s, seed %d", name, seed)
+			require.Empty(t, linearize(t, variant(t, name), seed), "%s, seed %d", name, seed)
 		}
 	}
 }

@@ -12,7 +12,6 @@ import (
 	"paxon/internal/harness/sweep"
 	"paxon/internal/tooling/suite"
 	"paxon/seasons"
-	"paxon/seasons/internal/seasontest"
 	"paxon/sim"
 	"paxon/tob/tobtest"
 )
@@ -20,7 +19,7 @@ import (
 func TestConformance(t *testing.T) {
 	for _, name := range []string{"generalized", "generalized=unique"} {
 		t.Run(name, func(t *testing.T) {
-			v := seasontest.Variant(t, name)
+			v := variant(t, name)
 			a := tobtest.Assumed(v, 3)
 			a.Seeds, a.Schedules = sweep.Size(10, 30), sweep.Size(300, 1000)
 			a.Layers = suite.ShortLayers()
@@ -34,7 +33,7 @@ func TestRandomRuns(t *testing.T) {
 	for name, recovers := range map[string]string{
 		"fall+generalized": "learns(E1,2.", "generalized=centered": "+1,", "generalized=unique:seal-8": "+1,",
 	} {
-		c := sim.DefaultConfig(seasontest.Variant(t, name), 4)
+		c := sim.DefaultConfig(variant(t, name), 4)
 		c.Broadcasts = 100
 		var trace strings.Builder
 		for seed := range uint64(12) {

@@ -17,7 +17,6 @@ import (
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/generalized"
-	"paxon/seasons/internal/seasontest"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -38,9 +37,9 @@ func TestRefusals(t *testing.T) {
 		_, err := generalized.Parse(parameters)
 		require.ErrorContains(t, err, "expected centered or unique", parameters)
 	}
-	require.ErrorContains(t, seasontest.Variant(t, "generalized=centered+roles").Check(7),
+	require.ErrorContains(t, variant(t, "generalized=centered+roles").Check(7),
 		"p2, which is no acceptor")
-	require.ErrorContains(t, seasontest.Variant(t, "generalized=unique:seal-9").Check(65), "at most 64")
+	require.ErrorContains(t, variant(t, "generalized=unique:seal-9").Check(65), "at most 64")
 	half := generalized.Relation{Name: "x"}
 	v, err := seasons.Compose(generalized.Season(generalized.Config{Relation: half}))
 	require.NoError(t, err)
@@ -111,7 +110,7 @@ func TestClassicQuorum(t *testing.T) {
 func TestFullTable(t *testing.T) {
 	o := seasons.DefaultOptions()
 	o.Limits.Clients = 1
-	s := newStage(t, seasontest.Variant(t, "generalized=seal-4"), 3, o)
+	s := newStage(t, variant(t, "generalized=seal-4"), 3, o)
 	s.finish(time.Second)
 	old := tob.Broadcast{Client: s.tob(1).Client(), Sequence: 1}
 	for round := range 3 {
@@ -161,7 +160,7 @@ func TestStrangeMessages(t *testing.T) {
 		}
 	}
 	for i := range 90 {
-		v := seasontest.Variant(t, recoveries()[i%3])
+		v := variant(t, recoveries()[i%3])
 		s := newStage(t, v, 3, seasons.DefaultOptions())
 		s.pass(200 * step)
 		for range 20 {
@@ -192,6 +191,6 @@ func TestStableWithoutTheSeason(t *testing.T) {
 // TestStepLostInACrash has a centre that crashes before its next step is durable. It rightly goes on in the
 // old step, so the judge must not count the lost one.
 func TestStepLostInACrash(t *testing.T) {
-	v := seasontest.Variant(t, "generalized=centered+quorums=grid2x2+spring+told+two-votes+votes")
+	v := variant(t, "generalized=centered+quorums=grid2x2+spring+told+two-votes+votes")
 	require.Nil(t, sim.Run(sim.DefaultConfig(v, 5), 46, nil).Violation)
 }

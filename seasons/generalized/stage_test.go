@@ -11,8 +11,8 @@ import (
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/seasons/generalized"
-	"paxon/seasons/internal/seasontest"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -70,7 +70,7 @@ func newStage(t *testing.T, v seasons.Variant, n int, o seasons.Options) *stage 
 // settled is a stage on which a leader has started a ballot.
 func settled(t *testing.T, name string, n int) *stage {
 	t.Helper()
-	s := newStage(t, seasontest.Variant(t, name), n, seasons.DefaultOptions())
+	s := newStage(t, variant(t, name), n, seasons.DefaultOptions())
 	s.finish(time.Second)
 	clear(s.sent)
 	return s
@@ -124,4 +124,12 @@ func (s *stage) split() {
 		}
 		return []time.Duration{step}
 	}
+}
+
+// variant is seasontest.Variant. That package would make Go compile all checkers once more for these tests.
+func variant(t *testing.T, name string) seasons.Variant {
+	t.Helper()
+	v, err := catalog.ByName(name)
+	require.NoError(t, err)
+	return v
 }

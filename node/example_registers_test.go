@@ -1,4 +1,4 @@
-package caspaxos_test
+package node_test
 
 import (
 	"bytes"
@@ -12,7 +12,7 @@ import (
 )
 
 // A change is a function of the state of a register. Here it runs on a cluster of one process.
-func Example() {
+func ExampleOpenRegisters() {
 	dir, err := os.MkdirTemp("", "paxon")
 	if err != nil {
 		panic(err)

@@ -1,4 +1,6 @@
-package liar_test
+// Package simulated_test runs liars in the simulator. Beside the liars' tests of unexported names, these
+// would make Go compile the simulator once more.
+package simulated_test
 
 import (
 	"testing"

@@ -1,4 +1,6 @@
-package tob_test
+// Package simulated_test tests the broadcast on simulated clusters. Package tob has tests of its unexported
+// names, so the same tests beside it would make Go compile the simulator and all seasons once more.
+package simulated_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package tob_test
+package seasons_test
 
 import (
 	"fmt"
@@ -19,7 +19,7 @@ func TestCommentsTellTheDefaults(t *testing.T) {
 	l, r, w := o.Limits, o.Retransmit, o.Omega
 	const mega = 1 << 20
 	for file, want := range map[string][]string{
-		"limits.go": {
+		"../tob/limits.go": {
 			fmt.Sprintf("%d MiB", l.Payload/mega), fmt.Sprintf("%d messages", l.Pending),
 			fmt.Sprintf("%d MiB", l.PendingBytes/mega), fmt.Sprintf("%d MiB", l.Batch/mega),
 			fmt.Sprintf("%d instances", l.Window), fmt.Sprintf("%d instances", l.Ahead),

@@ -1,4 +1,6 @@
-package steward_test
+// Package revival_test tests the steward in the simulator. Beside the steward's tests of unexported names,
+// these would make Go compile the simulator once more.
+package revival_test
 
 import (
 	"testing"

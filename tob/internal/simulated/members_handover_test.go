@@ -1,4 +1,4 @@
-package tob_test
+package simulated_test
 
 import (
 	"testing"

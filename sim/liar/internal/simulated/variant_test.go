@@ -1,4 +1,4 @@
-package liar_test
+package simulated_test
 
 import (
 	"slices"
