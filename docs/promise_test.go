@@ -94,7 +94,8 @@ func TestTheProgramsOfTheLastReleaseCompile(t *testing.T) {
 	}
 
 	// Go's vet checks the types of the tests too. One cheap analyzer is enough for that.
-	vet := child.Command(t.Context(), m.dir, "go", "vet", "-tags", "long", "-assign", "./...")
+	vet := child.Command(t.Context(), m.dir, "go", "vet", "-tags", "long", "-assign",
+		"./...", "./examples/pebbled") // The copy of go.mod hides the latter from the pattern.
 	out, err := vet.CombinedOutput()
 	require.NoError(t, err, "%s", out)
 }
