@@ -1,46 +1,78 @@
 package weight_test
 
 import (
+	"bytes"
+	"encoding/json"
 	"os/exec"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// listed returns what go list prints for a package and all that it imports, without repetitions.
-func listed(t *testing.T, format, pkg string) []string {
+// pkg is a package, as go list describes it.
+type pkg struct {
+	Module        *struct{ Path string } // Nil in the standard library.
+	Imports, Deps []string
+}
+
+// listed returns the packages of Paxon and all that they import, by their paths.
+func listed(t *testing.T) map[string]pkg {
 	t.Helper()
-	list := exec.CommandContext(t.Context(), "go", "list", "-deps", "-f", format, pkg)
+	list := exec.CommandContext(t.Context(), "go", "list", "-deps", "-json=ImportPath,Module,Imports,Deps",
+		"paxon/...")
 	list.Env = append(list.Environ(), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0")
 	out, err := list.Output()
 	require.NoError(t, err)
-	return slices.Compact(slices.Sorted(strings.FieldsSeq(string(out))))
+	all := map[string]pkg{}
+	for objects := json.NewDecoder(bytes.NewReader(out)); objects.More(); {
+		var next struct {
+			ImportPath string
+			pkg
+		}
+		require.NoError(t, objects.Decode(&next))
+		all[next.ImportPath] = next.pkg
+	}
+	return all
 }
 
 // docs/packages.md has these counts. Each further module is in every program that imports the package.
 func TestModulesThatAnImporterLinks(t *testing.T) {
-	for pkg, want := range map[string]int{
-		"tob": 0, "seasons": 0, "sim": 0, "client": 2, "node": 29, "machine": 29, "command/serve": 41,
+	all := listed(t)
+	for name, want := range map[string]int{
+		"paxon/tob": 0, "paxon/seasons": 0, "paxon/sim": 0, "paxon/client": 2,
+		"paxon/node": 29, "paxon/machine": 29, "paxon/command/serve": 41,
 	} {
-		modules := listed(t, "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "../../../"+pkg)
-		require.Len(t, modules, want, pkg)
+		require.Contains(t, all, name)
+		importer, modules := all[name], map[string]bool{}
+		for _, imported := range importer.Deps {
+			if module := all[imported].Module; module != nil && *module != *importer.Module {
+				modules[module.Path] = true
+			}
+		}
+		require.Len(t, modules, want, name)
 	}
 }
 
 // An importer of any package but the example must not get the example's database.
 func TestOnlyTheBankLinksBbolt(t *testing.T) {
-	const format = `{{range .Imports}}{{if eq . "go.etcd.io/bbolt"}}{{$.ImportPath}}{{end}}{{end}}`
+	var importers []string
+	for path, p := range listed(t) {
+		if slices.Contains(p.Imports, "go.etcd.io/bbolt") {
+			importers = append(importers, path)
+		}
+	}
 	// The bank is a program, which no package can import.
-	require.Equal(t, []string{"paxon/examples/bank"}, listed(t, format, "paxon/..."))
+	require.Equal(t, []string{"paxon/examples/bank"}, importers)
 }
 
 func TestADeployedProgramHasNoTests(t *testing.T) {
 	const forTests = `^testing$|^paxon/.*test$|^paxon/(bench|teach|internal/(harness|killboard))`
-	for _, pkg := range []string{"client", "machine", "command/serve"} {
-		for _, imported := range listed(t, "{{.ImportPath}}", "../../../"+pkg) {
-			require.NotRegexp(t, forTests, imported, pkg)
+	all := listed(t)
+	for _, name := range []string{"paxon/client", "paxon/machine", "paxon/command/serve"} {
+		require.NotEmpty(t, all[name].Deps)
+		for _, imported := range all[name].Deps {
+			require.NotRegexp(t, forTests, imported, name)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package winter_test
+package flawed_test
 
 import (
 	"testing"
@@ -108,9 +108,16 @@ func (g *group) play() (read *register.Value) {
 	return read
 }
 
-// The example in threshold.go: a new attempt finds the value.
+func soundWinter(t *testing.T) seasons.Variant {
+	t.Helper()
+	v, err := seasons.Compose(winter.Season(1))
+	require.NoError(t, err)
+	return v
+}
+
+// The example in seasons/winter/threshold.go: a new attempt finds the value.
 func TestANewAttemptFindsTheValue(t *testing.T) {
-	read := newGroup(t, compose(t, winter.Season(1))).play()
+	read := newGroup(t, soundWinter(t)).play()
 	require.NotNil(t, read)
 	require.Equal(t, register.Value("a"), *read)
 }
@@ -126,7 +133,7 @@ func TestCountingAgainLosesTheValue(t *testing.T) {
 
 // A restarted process is in its own R: its own copy is silent, and it waits for one answer less.
 func TestARecoveredProcessIsInItsOwnR(t *testing.T) {
-	g := newGroup(t, compose(t, winter.Season(1)))
+	g := newGroup(t, soundWinter(t))
 	g.start(4, 2)
 	read := false
 	k := register.Round{Number: 1, Process: 4, Incarnation: 2}
