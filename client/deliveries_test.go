@@ -13,7 +13,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"
@@ -97,27 +96,6 @@ func TestAResumedReadHasAllThatWasAcknowledged(t *testing.T) {
 	got, err := readAll(c.Deliveries(t.Context(), tob.Position{}, false))
 	require.NoError(t, err)
 	require.Equal(t, "a b", got)
-}
-
-// A build that tells no origin ends an answer at its own history, also without a quorum.
-func TestAGroupDoubtsTheEndOfAnEarlierBuild(t *testing.T) {
-	t.Parallel()
-	for _, tells := range []bool{false, true} {
-		c := clientOf(t, func(w http.ResponseWriter, r *http.Request) {
-			if r.URL.Path == "/v1/status" {
-				_, _ = w.Write([]byte(`{"process": 1, "nextBatch": 1}`))
-			} else if tells {
-				w.Header().Set(envelope.OriginHeader, `{"process": 1}`)
-			}
-		})
-		g, _ := groupOf(t, time.Minute, &front{Client: c})
-		_, err := readAll(g.Deliveries(t.Context(), tob.Position{}, false))
-		if tells {
-			require.NoError(t, err)
-		} else {
-			require.ErrorContains(t, err, "the cluster may have delivered more")
-		}
-	}
 }
 
 func TestAClientReadsOnlyItsFirstCluster(t *testing.T) {

@@ -17,6 +17,7 @@ const (
 	featureHeartbeats = "heartbeats" // Its Registers send heartbeats.
 	featureCharter    = "charter"    // It answers the offer of a charter.
 	featureFullTable  = "full-table" // It knows the second rule for a full table of clients.
+	featureInquiries  = "inquiries"  // It answers the questions of package inquiry.
 )
 
 // requireReleasedFeatures makes the links also require those of their own features that the last release has.
@@ -24,7 +25,7 @@ const (
 func requireReleasedFeatures(c *link.Config) {
 	released := []string{
 		featureMembers, featureLabels, featureFailover, featureProbes, featureStreams, featureHeartbeats,
-		featureCharter, featureFullTable,
+		featureCharter, featureFullTable, featureInquiries,
 	}
 	released = slices.DeleteFunc(released, func(f string) bool { return !slices.Contains(c.Features, f) })
 	others := c.Require

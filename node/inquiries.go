@@ -14,9 +14,6 @@ import (
 	"paxon/retransmit"
 )
 
-// featureInquiries says that a process answers the questions of package inquiry. The last release does not.
-const featureInquiries = "inquiries"
-
 // compared are the settings that should be the same at all processes, and that no greeting compares.
 type compared struct {
 	Timeouts       Timeouts      `yaml:"timeouts"`
@@ -58,7 +55,7 @@ func (r *running) openDesk(k kind, c Config) {
 
 func (r *running) answeringPeers() (all []process.ID) {
 	for p, peer := range r.links.Stats().Peers {
-		if answers, _ := r.links.Knows(p, featureInquiries); answers && peer.Connected && !peer.Left {
+		if peer.Connected && !peer.Left {
 			all = append(all, p)
 		}
 	}

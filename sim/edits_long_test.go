@@ -38,8 +38,6 @@ func TestScheduleHasTheEdits(t *testing.T) {
 		recorded, _ := sim.Record(c, seed)
 		var file bytes.Buffer
 		require.NoError(t, recorded.Write(&file))
-		versions := map[bool]string{false: `"version": 2`, true: `"version": 4`}
-		require.Contains(t, file.String(), versions[c.FailsOver(seed)])
 		s, err := sim.ReadSchedule(&file)
 		require.NoError(t, err)
 		require.Equal(t, recorded, s)

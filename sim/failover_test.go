@@ -35,7 +35,7 @@ func TestScheduleWithFailover(t *testing.T) {
 	file := written(t, upset())
 	fixture, err := os.ReadFile("testdata/formats/4.json")
 	require.NoError(t, err)
-	require.Equal(t, string(fixture), file)
+	require.Equal(t, inVersion7(fixture), file)
 	s, err := sim.ReadSchedule(strings.NewReader(file))
 	require.NoError(t, err)
 	require.Equal(t, upset(), s)

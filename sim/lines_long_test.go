@@ -18,7 +18,6 @@ func TestAThinRunReplaysFromItsFile(t *testing.T) {
 	for _, seed := range []uint64{1, 2, 14, 17} {
 		s, recorded := sim.Record(c, seed)
 		file := written(t, s)
-		require.Contains(t, file, `"version": 5`)
 		read, err := sim.ReadSchedule(strings.NewReader(file))
 		require.NoError(t, err)
 		require.Equal(t, s, read)

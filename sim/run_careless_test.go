@@ -45,7 +45,6 @@ func TestAScheduleKeepsItsCarelessClients(t *testing.T) {
 	c := sim.UsualConfig(seasons.Paxos(), 3)
 	s, _ := sim.Record(c, carelessSeed(0))
 	file := written(t, s)
-	require.Contains(t, file, `"version": 6`)
 	read, err := sim.ReadSchedule(strings.NewReader(file))
 	require.NoError(t, err)
 	var recorded, played []string

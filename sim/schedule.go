@@ -203,20 +203,6 @@ func (s Schedule) Edited() bool {
 	})
 }
 
-// upset reports whether the run has failover, or one of the Upsets.
-func (s Schedule) upset() bool {
-	return slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
-		return i.Act == ActFailover || i.Act == ActHint || i.Act == ActStop || i.Act == ActPause
-	})
-}
-
-// careless reports whether the run has a careless outsider.
-func (s Schedule) careless() bool {
-	return slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
-		return i.Act == ActClient && i.Message == careless
-	})
-}
-
 // Liars lists the processes that lie in the run, in ascending order.
 func (s Schedule) Liars() []process.ID {
 	var liars uint64

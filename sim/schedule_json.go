@@ -15,16 +15,11 @@ import (
 	"paxon/tob"
 )
 
-// The first two fields of a schedule's file.
+// The first two fields of a schedule's file. Each version has only added to the one before, so one reader
+// serves them all.
 const (
 	scheduleFormat  = "paxon schedule"
-	scheduleVersion = 1
-	editedVersion   = 2 // Of a schedule with spares, edits or kills.
-	lyingVersion    = 3 // Of a schedule with liars.
-	upsetVersion    = 4 // Of a schedule with failover, hints, stops or pauses.
-	linkedVersion   = 5 // Of a schedule with switches or lines.
-	carelessVersion = 6 // Of a schedule with a careless outsider.
-	namedVersion    = 7 // Of a schedule with OwnNames.
+	scheduleVersion = 7
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -122,27 +117,8 @@ type jsonEdit struct {
 
 // Write writes the schedule as JSON, with a line for each intervention.
 func (s Schedule) Write(out io.Writer) error {
-	version := scheduleVersion
-	if s.Edited() {
-		version = editedVersion
-	}
-	if len(s.Liars()) > 0 {
-		version = lyingVersion
-	}
-	if s.upset() {
-		version = upsetVersion
-	}
-	if len(s.Switches)+len(s.Lines) > 0 {
-		version = linkedVersion
-	}
-	if s.careless() {
-		version = carelessVersion
-	}
-	if s.ownNames() {
-		version = namedVersion
-	}
 	head, err := encoded(jsonSchedule{
-		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
+		Format: scheduleFormat, Version: scheduleVersion, Variant: s.Variant, Spares: s.Spares,
 		Processes: s.Processes, Disks: s.Disks, Duration: span(s.Duration), Bound: span(s.Bound),
 		Steps: s.Steps, Limits: jsonLimits(s.Limits), Seed: s.Seed, Property: s.Property,
 		Detail: s.Detail, Level: s.Level, Events: s.Events, Switches: s.Switches, Lines: s.Lines,
@@ -262,9 +238,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version < scheduleVersion || kind.Version > namedVersion {
-		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, namedVersion)
+	if kind.Version < 1 || kind.Version > scheduleVersion {
+		return Schedule{}, fmt.Errorf("schedule: version %d: expected 1 to %d; "+
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion)
 	}
 	var file struct {
 		jsonSchedule

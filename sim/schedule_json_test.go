@@ -22,7 +22,7 @@ func written(tb testing.TB, s sim.Schedule) string {
 
 const handmade = `{
   "format": "paxon schedule",
-  "version": 1,
+  "version": 7,
   "variant": "paxos",
   "processes": 3,
   "duration": "30ms",
@@ -67,7 +67,7 @@ func TestScheduleErrors(t *testing.T) {
 		{`"act":"crash"`, `"act":crash`, "schedule: line 26: invalid character"},
 		{`"processes": 3`, `"processes": "3"`, "schedule: line 5: json: cannot unmarshal string"},
 		{"paxon schedule", "paxos", `schedule: format "paxos": expected "paxon schedule"`},
-		{`"version": 1`, `"version": 8`, "schedule: version 8: expected 1 to 7; play it with"},
+		{`"version": 7`, `"version": 8`, "schedule: version 8: expected 1 to 7; play it with"},
 		{`"seed"`, `"sead"`, `unknown field "sead"`},
 		{`"process":2,`, `"where":2,`, `unknown field "where"`},
 		{`"processes": 3`, `"processes": 0`, "schedule: processes 0: expected 1 to 63"},

@@ -97,7 +97,6 @@ func TestASessionNamesTheMessagesThatItLoses(t *testing.T) {
 	expected := map[string]int{"APPEND": 1, "nackAPPEND": 1}
 	require.Equal(t, expected, named(s))
 	require.Equal(t, expected, losses(s, raftVariant(t)))
-	require.Contains(t, written(t, s), `"version": 7`)
 }
 
 // The release 6e84e804 has saved this run, and has called its nackAPPEND an ackAPPEND.

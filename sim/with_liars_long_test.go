@@ -25,7 +25,6 @@ func TestARunWithLiarsReplaysFromItsSeedAndFromItsFile(t *testing.T) {
 
 		recorded, _ := sim.Record(withLiar(v), seed)
 		require.NoError(t, recorded.Write(&file))
-		require.Contains(t, file.String(), `"version": 3`)
 		read, err := sim.ReadSchedule(&file)
 		require.NoError(t, err)
 		require.Equal(t, recorded, read)

@@ -16,8 +16,8 @@ import (
 //	p1 → p3   CLOCK(12:00)
 //	p2 → p3   CLOCK(12:00)   the clock of p3 shows 15:00, so p3 stamps 12:00
 //
-// An answer goes on by the monotonic clock, so it outlasts its sender. The applier's rule is unchanged, and
-// an earlier build drops CLOCK. Among liars that rule needs several clocks itself, and nobody asks.
+// An answer goes on by the monotonic clock, so it outlasts its sender. Among liars the applier's rule needs
+// several clocks itself, and nobody asks.
 
 const (
 	// clockTolerance is how far a clock may differ from the members' time, and still stamp.
@@ -27,7 +27,8 @@ const (
 	clockIntervals = 10
 	// lastReading bounds the reading of a clock, so that no sum overflows.
 	lastReading = time.Duration(1<<63 - 1<<58)
-	// noClock is the reading of a replica without a clock. One of an earlier build answers 0.
+	// noClock is the reading of a replica without a clock. It is not 0, because c6768a04 does not begin
+	// the agreed time while a peer answers 0.
 	noClock = -1
 )
 
@@ -56,14 +57,12 @@ type clocks struct {
 	settled bool          // Enough members have answered, or the wait for them is over.
 	since   time.Duration // Answers to earlier questions settle nothing.
 	waited  int           // For so long this replica has known a leader meanwhile.
-	led     int           // For so long it has known a leader since its start, up to clockIntervals.
 }
 
 // answer is the last answer of a peer. Its clock has shown now between the times asked and came.
 type answer struct {
 	now, asked, came time.Duration
 	current          bool // The peer has not restarted since.
-	earlierBuild     bool // It has no clock, and would drop its history at the first rise.
 }
 
 // at bounds the clock of the peer at a later time.
@@ -109,7 +108,7 @@ func (p *Part) Clocks() (c Clocks) {
 		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
 		p.sendAll(p.question())
 	}
-	if !p.clocks.settled || p.awaitsBuilds() {
+	if !p.clocks.settled {
 		return c
 	}
 	var least, most time.Duration
@@ -120,14 +119,6 @@ func (p *Part) Clocks() (c Clocks) {
 		c.Checked = least
 	}
 	return c
-}
-
-// awaitsBuilds reports whether the time has not begun, and a peer may still say that it must not (BeginTime).
-// The wait has the limit of that for clocks, because the peer may be down.
-func (p *Part) awaitsBuilds() bool {
-	silent := func(q *peer) bool { return !q.clock.current }
-	return p.clocks.led < clockIntervals && slices.ContainsFunc(p.peers, silent) &&
-		p.worker != nil && !p.stances.timeBegun && p.view().applied.Agreed.Since == 0
 }
 
 // members are those that vote and have a replica.
@@ -180,8 +171,8 @@ func (p *Part) tickClocks() {
 	if c.ticks++; p.Askers() == 0 && (!c.settled || c.ticks%clockIntervals == 0) {
 		p.sendAll(p.question())
 	}
-	if _, known := p.tob.Leader.Leader(); known {
-		c.led, c.waited = min(c.led+1, clockIntervals), min(c.waited+1, clockIntervals)
+	if _, known := p.tob.Leader.Leader(); known && !c.settled {
+		c.waited++
 	}
 	p.settleClocks()
 }
@@ -206,14 +197,14 @@ func (p *Part) onClock(q *peer, m Clock) {
 		}
 		p.net.Send(q.id, m)
 	case p.clocks.read != nil && m.Incarnation == p.stances.incarnation && asked >= q.clock.asked:
-		q.clock = answer{min(time.Duration(m.Now), lastReading), asked, p.elapsed(), true, m.Now == 0}
+		q.clock = answer{min(time.Duration(m.Now), lastReading), asked, p.elapsed(), true}
 		p.settleClocks()
 	}
 }
 
 // settleClocks ends the wait once a majority of the members has shown a clock, or all have answered. Two
-// clocks that differ do not tell which is wrong, so they need a third. The others may be down or of an
-// earlier build while the cluster works, so the wait also has a limit.
+// clocks that differ do not tell which is wrong, so they need a third. The others may be down while the
+// cluster works, so the wait also has a limit.
 func (p *Part) settleClocks() {
 	c := &p.clocks
 	if !c.settled {
@@ -239,7 +230,7 @@ func (p *Part) settleClocks() {
 }
 
 // Rewind returns the entry that sets back an agreed time which is ahead. Its Kind is 0 if none is needed, or
-// if the replica awaits others. These are down, or run a build that would skip the entry.
+// if the replica awaits others. These are down, or have not answered since their last start.
 func (p *Part) Rewind() (e state.Entry, awaits []process.ID) {
 	agreed := p.view().applied.Agreed
 	if p.Clocks().Ahead(time.Duration(agreed.Time)) == 0 {

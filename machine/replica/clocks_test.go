@@ -18,26 +18,20 @@ func withClock() (w *working, answers func(from process.ID, now time.Duration)) 
 	}
 }
 
-func TestTheTimeBeginsOnceNoEarlierBuildLacksAClock(t *testing.T) {
+func TestTheTimeBeginsOnceAMajorityHasShownItsClock(t *testing.T) {
 	w, answers := withClock()
 	answers(2, time.Hour)
+	require.Zero(t, w.part.Clocks().Checked, "two of four clocks are known")
+
 	answers(3, time.Hour)
-	require.Zero(t, w.part.Clocks().Checked, "a majority has answered, but p4 may run an earlier build")
-
-	answers(4, 0)
-	require.Equal(t, time.Hour, w.part.Clocks().Checked, "commands go on")
-	w.part.BeginTime()
-	require.Zero(t, w.part.tob.Waiting(), "no rise is broadcast")
-
-	answers(4, noClock)
+	require.Equal(t, time.Hour, w.part.Clocks().Checked)
 	w.part.BeginTime()
 	require.Equal(t, 1, w.part.tob.Waiting(), "the rise")
 }
 
-func TestAPeerThatIsDownDelaysTheTimeOnlyBriefly(t *testing.T) {
+func TestPeersThatAreDownDelayTheTimeOnlyBriefly(t *testing.T) {
 	w, answers := withClock()
 	answers(2, time.Hour)
-	answers(3, time.Hour)
 	for range clockIntervals {
 		require.Zero(t, w.part.Clocks().Checked)
 		w.part.tickClocks()

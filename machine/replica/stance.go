@@ -1,8 +1,6 @@
 package replica
 
 import (
-	"slices"
-
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
@@ -46,13 +44,9 @@ func (p *Part) StampBy(stamp func() state.Entry) { p.stances.stamp = stamp }
 
 // BeginTime sees to it that the next parcel of this process follows the first rise. The host calls it before
 // it broadcasts one with a stamp. Among liars a rise needs several processes, so it does nothing there.
-//
-// It also does nothing while a peer runs an earlier build without a clock. That build would answer the rise
-// by a snapshot and a truncation, although its program may never have tested a snapshot.
 func (p *Part) BeginTime() {
 	s := &p.stances
-	earlier := func(q *peer) bool { return q.clock.earlierBuild }
-	if s.timeBegun || p.Askers() > 0 || slices.ContainsFunc(p.peers, earlier) {
+	if s.timeBegun || p.Askers() > 0 {
 		return
 	}
 	if s.timeBegun = true; p.view().applied.Agreed.Since == 0 {

@@ -6,16 +6,14 @@
 //
 // A process asks each peer at its start, after each new connection, and every 10 s. The last covers items
 // that it has seen late. A long transfer makes that pause longer, so that transfers take 1 % of the time.
-//
-// Builds without this package refuse or close the stream. They are asked again after a new connection, or
-// after an hour. After other failures the pause doubles, up to 5 minutes.
+// After a failure the pause doubles, up to 5 minutes.
 //
 // For the case that all processes stop, each also saves its lifetimes in its directory: as often, and at its
 // stop. The file "lifetimes" has all of them. Most saves only append a record to "lifetimes.journal", with
 // the lifetimes that are new and the time that has passed. So a process writes in proportion to its changes.
 //
 // Neither file has a time of day, so the time since the last save does not count. An old, damaged or missing
-// file therefore only makes keys expire later. So does a build that knows no journal.
+// file therefore only makes keys expire later.
 //
 // # Format 1
 //

@@ -39,7 +39,7 @@ func Keep(dir string, x *kv.Expiry, log logrus.FieldLogger) (stop func()) {
 		k := keeper{path: path, expiry: x}
 		for pause, last := period, false; !last; {
 			last = wait.For(ctx, pause) != nil
-			took, err := k.save(last)
+			took, err := k.save()
 			if err != nil {
 				log.WithError(err).Warn("cannot save the lifetimes: keys expire late if all processes stop")
 			}
@@ -62,14 +62,13 @@ type keeper struct {
 	at        clock.Moment // The end of the last answer that was written.
 }
 
-// save adds the news to the journal. It replaces the file instead if half of the saved entries are outdated,
-// and at the last save, because earlier builds read only the file.
-func (k *keeper) save(last bool) (took time.Duration, err error) {
+// save adds the news to the journal. It replaces the file instead if half of the saved entries are outdated.
+func (k *keeper) save() (took time.Duration, err error) {
 	began, known := clock.Now(), 0
 	for range k.expiry.Lifetimes() {
 		known++
 	}
-	if k.continues && !last && k.entries < 2*known {
+	if k.continues && k.entries < 2*known {
 		if appendRecord(k.path+journalSuffix, k.news, k.passed) == nil { // Otherwise a new file may succeed.
 			k.entries++
 			return k.at.Since(began), nil

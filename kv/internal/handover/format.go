@@ -3,12 +3,10 @@ package handover
 import (
 	"bufio"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
 	"net"
-	"os"
 	"time"
 
 	"paxon/kv"
@@ -25,8 +23,6 @@ const (
 	// silence is how long a peer may take for a connection, and for each further step of a transfer.
 	silence = 2 * time.Second
 )
-
-var errUnanswered = errors.New("the peer has closed the stream without a word, as earlier builds do")
 
 // line is a connection that fails after silence.
 type line struct{ conn net.Conn }
@@ -53,10 +49,7 @@ func writeRequest(w io.Writer) error {
 // readHeader reads n bytes, which must begin with the header.
 func readHeader(r io.Reader, n int) error {
 	b := make([]byte, n)
-	switch read, err := io.ReadFull(r, b); {
-	case read == 0 && err != nil && !errors.Is(err, os.ErrDeadlineExceeded):
-		return fmt.Errorf("%w: %w", errUnanswered, err)
-	case err != nil:
+	if _, err := io.ReadFull(r, b); err != nil {
 		return err
 	}
 	if came := string(b[:len(header)]); came != header {

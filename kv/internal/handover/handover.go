@@ -2,7 +2,6 @@ package handover
 
 import (
 	"context"
-	"errors"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -23,8 +22,6 @@ const (
 	// The pause after a failure doubles from the first of these to the second.
 	firstRetry = 250 * time.Millisecond
 	lastRetry  = 5 * time.Minute
-	// refusedPause follows a refusal. An earlier build logs and counts each one, which could raise an alert.
-	refusedPause = time.Hour
 )
 
 // Server answers the peers. The zero Server knows no lifetimes.
@@ -112,9 +109,7 @@ func (a *asker) ask(ctx context.Context) {
 	if err := a.transfer(ctx); err != nil {
 		a.log.WithError(err).Debug("a peer has not told the lifetimes of keys")
 		a.retry = min(max(2*a.retry, firstRetry), lastRetry)
-		if a.pause = a.retry; errors.As(err, new(*link.RefusedError)) || errors.Is(err, errUnanswered) {
-			a.pause = refusedPause
-		}
+		a.pause = a.retry
 		return
 	}
 	a.retry, a.pause = 0, max(period, pauseFactor*time.Since(began))

@@ -45,15 +45,14 @@ type store struct {
 	t       *testing.T
 	engines [4]engine
 	expiry  [4]*kv.Expiry
-	deaf    process.ID // This one serves no lifetimes, and asks for none, as an earlier build.
 }
 
-func each(t *testing.T, deaf process.ID, test func(s *store)) {
+func each(t *testing.T, test func(s *store)) {
 	t.Helper()
 	for name, open := range engines {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				s := &store{t: t, deaf: deaf}
+				s := &store{t: t}
 				s.Cluster = nodetest.New(t, nodetest.Config{
 					Open: func(c node.Config) (*node.Node, error) { return s.open(c, open) },
 				})
@@ -66,9 +65,8 @@ func each(t *testing.T, deaf process.ID, test func(s *store)) {
 
 func (s *store) open(c node.Config, open func(node.Config) (engine, error)) (*node.Node, error) {
 	var server handover.Server
-	if c.RetainBytes, c.Options.Limits.CheckpointBytes = 4<<10, 4<<10; c.Process != s.deaf {
-		c.Stream = server.Serve
-	}
+	c.RetainBytes, c.Options.Limits.CheckpointBytes = 4<<10, 4<<10
+	c.Stream = server.Serve
 	e, err := open(c)
 	if err != nil {
 		return nil, err
@@ -82,11 +80,9 @@ func (s *store) open(c node.Config, open func(node.Config) (engine, error)) (*no
 		<-e.Node().Done()
 		cancel()
 	})
-	if c.Process != s.deaf {
-		asked := make(chan struct{})
-		running.Go(func() { handover.Run(ctx, e.Node(), x, c.Logger, func() { close(asked) }) })
-		<-asked
-	}
+	asked := make(chan struct{})
+	running.Go(func() { handover.Run(ctx, e.Node(), x, c.Logger, func() { close(asked) }) })
+	<-asked
 	s.t.Cleanup(func() {
 		_ = e.Close() // The error says that the test has killed it.
 		running.Wait()
@@ -118,7 +114,7 @@ func (s *store) endsAt(end time.Time) {
 }
 
 func TestRollingRestart(t *testing.T) {
-	each(t, 0, func(s *store) {
+	each(t, func(s *store) {
 		t := s.t
 		item, end := s.set("lock", kv.Value{TTL: ttl, Mark: mark}), time.Now().Add(ttl)
 		<-time.After(ttl / 2)
@@ -135,7 +131,7 @@ func TestRollingRestart(t *testing.T) {
 // in an image. Otherwise its connections stall, and no new one makes it ask.
 func TestAway(t *testing.T) {
 	for _, down := range []bool{true, false} {
-		each(t, 0, func(s *store) {
+		each(t, func(s *store) {
 			t := s.t
 			if s.Isolate(3); down {
 				s.Kill(3)
@@ -159,19 +155,4 @@ func TestAway(t *testing.T) {
 			s.endsAt(end)
 		})
 	}
-}
-
-// TestBesideEarlierBuild restarts the two processes that can tell lifetimes, and stops the third one.
-func TestBesideEarlierBuild(t *testing.T) {
-	each(t, 2, func(s *store) {
-		s.set("lock", kv.Value{TTL: ttl, Mark: mark})
-		end := time.Now().Add(ttl)
-		<-time.After(ttl / 2)
-		for _, p := range []process.ID{1, 3} {
-			s.Kill(p)
-			s.Start(p)
-		}
-		s.Kill(2)
-		s.endsAt(end)
-	})
 }

@@ -13,9 +13,9 @@ import (
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
 )
 
-// A build that knows no zones stops after the last entry of an image, and its machine may expect its own data
-// there. So the zones travel in extra entries, the carriers, which come first. Such a build decodes a carrier
-// like any entry, and the real entry of the same key then replaces it.
+// The zones of a map travel in extra entries, the carriers, which come first. A carrier decodes like any
+// entry, and has the key of a real one. These bytes must stay as they are, because replicas of different
+// builds compare them: in a Byzantine variant, and in a digest that is taken behind a buffer.
 //
 // The first extension of MessagePack within the value of a carrier is a piece of the zones. It stands in a
 // field that no struct has, or in place of a time. A type with its own encoding has no such place, so its

@@ -137,7 +137,7 @@ func TestARenameToOmitemptyIsRefusedAndARollbackIsNot(t *testing.T) {
 	opensAs(t, grown{Name: "ann", Mail: "a@b"}, noted{Name: "ann"})
 }
 
-// The plain image is as commit 563d37ee writes it. That build skips the list, as an unknown field's zones.
+// Commit c6768a04 has written this image. Commit 563d37ee hashes the same bytes, although it knows no list.
 func TestUnusedFieldsAreListedOutsideTheDigest(t *testing.T) {
 	type optional struct {
 		A, B int `msgpack:",omitempty"`

@@ -32,7 +32,8 @@ func hasBytes(t reflect.Type) bool {
 }
 
 // ofOneWayBytes keeps the bytes of the method if they give the value back. A digest keeps them always,
-// because replicas of 563d37ee hash the method's text of a copy that has gone through the library once.
+// because all releases hash the method's text of a copy that has gone through the library once. Other bytes
+// would stop a replica that compares its digest with theirs during an upgrade.
 func (o *orderly) ofOneWayBytes(t reflect.Type) write {
 	byKind := o.byKind(t)
 	return func(v reflect.Value) error {
