@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"path/filepath"
 	"sync"
 	"sync/atomic"
@@ -259,3 +260,5 @@ func TestPackedEntriesHaveAllMessagesInOrder(t *testing.T) {
 		messages = rest
 	}
 }
+
+func dirOf(dir string, id int) string { return filepath.Join(dir, fmt.Sprint(id)) }
