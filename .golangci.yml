@@ -210,17 +210,39 @@ linters:
           list-mode: strict
           files: ["${config-path}/draw/**.go", "!$test"]
           allow: [$gostd, paxon/internal/traced$, paxon/process$, paxon/register$, paxon/sim$, paxon/sim/tell$]
-        hosts:
+        hosts: # What a server links. It must not reach the tooling through a package that may use it.
           files:
-            - "${config-path}/wire/**.go"
-            - "${config-path}/node/**.go"
-            - "${config-path}/internal/durable/*.go"
+            - "${config-path}/{wire,node,machine,client,kv,internal}/**.go"
+            - "!${config-path}/internal/{tooling,killboard,harness}/**.go"
+            - "!${config-path}/{machine,kv}/**test/**.go"
             - "!$test"
           deny:
             - {pkg: paxon/sim, desc: "the real host knows nothing of the simulated one"}
-            - {pkg: paxon/bench, desc: "nothing points up"}
-            - {pkg: paxon/cmd, desc: "nothing points up"}
-            - {pkg: paxon/command, desc: "nothing points up"}
+            - {pkg: paxon/bench, desc: &up "nothing points up"}
+            - {pkg: paxon/cmd, desc: *up}
+            - {pkg: paxon/conformance, desc: *up}
+            - {pkg: paxon/explore, desc: *up}
+            - {pkg: paxon/teach, desc: *up}
+            - {pkg: paxon/node/nodetest, desc: *up}
+            - {pkg: paxon/node/secure/credentials, desc: *up}
+        tooling:
+          files:
+            - "!${config-path}/{bench,cmd,command,conformance,explore,sim,teach}/**.go"
+            - "!${config-path}/internal/{tooling,killboard,harness}/**.go"
+            - "!${config-path}/examples/etcd/judge/*.go"
+            - "!${config-path}/node/secure/credentials/*.go" # Writes the files of paxon certs.
+            - "!${config-path}/**test/**.go"
+            - "!$test"
+          deny:
+            - {pkg: paxon/internal/tooling, desc: "tooling is for commands, checkers, benchmarks and teaching"}
+        harness:
+          files: ["!${config-path}/internal/harness/**.go", "!$test"]
+          deny:
+            - {pkg: paxon/internal/harness, desc: "a harness is for tests and CI"}
+        command:
+          files: ["!${config-path}/{cmd,command,examples}/**.go", "!$test"]
+          deny:
+            - {pkg: paxon/command, desc: "the commands are for programs, examples and tests"}
         kv:
           list-mode: strict
           files: ["${config-path}/kv/*.go", "!$test"]
@@ -323,6 +345,8 @@ linters:
         - pattern: ^context\.Cause$
           pkg: ^context$
           msg: a caller's cause may be the error of another call, so take wait.Cause
+        - pattern: ^(time\.Sleep|testing\.(T|B|F|TB)\.Skip(f|Now)?)$
+          msg: a test waits for an event, and always runs
         - pattern: ^(print|println)$
           msg: left from debugging
 
@@ -415,6 +439,9 @@ linters:
           |internal/killboard/(flawed|broken(retransmit|omega|leader|register|consensus|tob|table)))/"
         linters: [forbidigo]
         text: comes from process
+      - path-except: _test\.go$
+        linters: [forbidigo]
+        text: a test waits for an event
       # Only the libraries report the outcome of a call to a program.
       - path-except: ^(client|kv|machine|node|internal/durable|internal/killboard/broken(machine|ordered|survey))/
         linters: [forbidigo]

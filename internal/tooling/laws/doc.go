@@ -1,10 +1,9 @@
 // Package laws holds the source of Paxon to the laws that make one code run the same on real
 // machines, in the simulator and in a browser. Its own tests use it, and so does paxon lab.
 //
-//	Implements   Analyzer, Learner and Seasons, over type-checked source; Figure, Tidy, Hidden and Layout,
-//	             over the text of Go files
+//	Implements   Analyzer, Learner and Seasons, over type-checked source; Hidden, over the text of Go files
 //	Uses         golang.org/x/tools/go/analysis
-//	Requests     Load, and Breaches of a package without its tests; Tidy, Hidden and Layout on a file tree
+//	Requests     Load, and Breaches of a package without its tests; Hidden on a file tree
 //	Indications  findings, each with its position and what to do
 //
 // Analyzer is for the protocol packages, whose parts are state machines on one loop:
@@ -35,41 +34,12 @@
 //	SC Closed       in tob, it uses no name that a file with_*.go declares
 //	SO Outsiders    the sequencers of Fig. 9 and of fast use only what tob exports
 //
-// Figure is for a file figure.go, which has one figure of the paper and nothing else:
-//
-//	FL Length       at most MaxFigureLines lines
-//	FO Order        each function names its lines of the figure, and they ascend
-//	FV Variables    it assigns to no field but the variables of the figure
-//	FB Beyond       an unexported field or method from outside the files of the core stands only in a
-//	                line that is marked Beyond
-//
-// Tidy is for every Go file of the repository:
-//
-//	TL Length       at most MaxLines lines
-//	TM Marks        no notes of work that is left
-//	TD Docs         every package says in doc.go what it is, a command in any file
-//	TI Idling       no test sleeps or is skipped
-//
 // Hidden is for the tests, which have three depths (CONTRIBUTING.md):
 //
 //	HS Scripts      a script runs every test, whatever its build tag and its module
 //	HQ Quick        a package with tagged tests has a test without a tag
 //	HF Flags        the build tag is the only switch: no Boolean flag, and no -short
 //
-// Layout is for the imports of all files but tests:
-//
-//	YP Parts        a part imports only the parts below it, and the helpers directly in internal; a
-//	                conformance suite is no part
-//	YS Servers      node, node/api, machine, client and kv/host link nothing of the three folders below
-//	YT Tooling      internal/tooling is for commands, checkers, benchmarks and teaching
-//	YK Kill board   internal/killboard is for commands, checkers and teaching
-//	YH Harness      internal/harness is for tests and CI; command is for programs, examples and tests
-//
-// Unlisted is for the public packages:
-//
-//	UL Listed       docs/packages.md has each of them once, as supported or as tooling, and nothing else
-//
-// Assumptions: depguard has the finer rules on which package imports which, in .golangci.yml. A comparison
-// given to slices.SortedFunc tells any two keys apart. A condition that is one return statement changes
-// nothing.
+// Assumptions: depguard has the rules on which package imports which, in .golangci.yml. A comparison given to
+// slices.SortedFunc tells any two keys apart. A condition that is one return statement changes nothing.
 package laws
