@@ -214,7 +214,7 @@ linters:
           files:
             - "${config-path}/{wire,node,machine,client,kv,internal}/**.go"
             - "!${config-path}/internal/{tooling,killboard,harness}/**.go"
-            - "!${config-path}/{machine,kv}/**test/**.go"
+            - "!${config-path}/{node,machine,kv}/**test/**.go"
             - "!$test"
           deny:
             - {pkg: paxon/sim, desc: "the real host knows nothing of the simulated one"}
