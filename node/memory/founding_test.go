@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/node/released"
 )
 
 func TestTheWordsOfAFounding(t *testing.T) {
@@ -28,4 +30,12 @@ func TestTheWordsOfAFounding(t *testing.T) {
 	require.False(t, second.Entered(1))
 	require.False(t, second.Claim("b"))
 	require.True(t, second.Claim("a"))
+}
+
+func TestAReleasedFoundingHolds(t *testing.T) {
+	set := open(t, released.Unpack(t, "segments"), layout(), 1)
+	require.True(t, set.Entered(5))
+	require.False(t, set.Entered(1))
+	require.False(t, set.Claim("another backup"))
+	require.True(t, set.Claim("the first backup"))
 }

@@ -69,6 +69,11 @@
 //	registers3, ordered3   as registers2 and ordered2; p1 has saved its lifetimes
 //	pledged                p1 to p3 in format 4: the history needs the second rule for a full table
 //
+// Commit c6768a04 has written:
+//
+//	structs     p1 to p3 of a machine with StructImage on summer, its disks a to c, and a backup
+//	segments    shared memory that p5 has used, and claimed for a backup; its headers name no boot
+//
 // Most processes were killed. README.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

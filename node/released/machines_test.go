@@ -184,6 +184,78 @@ func TestMachines(t *testing.T) {
 	}
 }
 
+// agenda is a machine whose snapshot is a StructImage. It has a time with a zone, and an unused field.
+type agenda struct {
+	Entries map[string]appointment
+	Last    string
+}
+
+type appointment struct {
+	Number int
+	At     time.Time
+	Remark string `msgpack:",omitempty"`
+}
+
+func twoInTheEast() time.Time { return noon().In(time.FixedZone("", 2*60*60)) }
+
+func (a *agenda) Apply(c machine.Command) []byte {
+	a.Last = string(c.Bytes)
+	a.Entries[a.Last] = appointment{Number: len(a.Entries) + 1, At: twoInTheEast()}
+	return nil
+}
+
+func (a *agenda) Snapshot() (machine.Image, error) { return machine.StructImage(a), nil }
+func (a *agenda) Restore(r io.Reader) error        { return machine.RestoreStruct(a, r) }
+
+func openAgenda(t *testing.T, config node.Config) *machine.Replica[*agenda] {
+	t.Helper()
+	r, err := machine.Open(machine.Config{Node: config}, &agenda{Entries: map[string]appointment{}})
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = r.Close() })
+	return r
+}
+
+// agendas starts p1 to p3 of an agenda, with shared disks in dir.
+func agendas(t *testing.T, dir string) (all []*machine.Replica[*agenda]) {
+	t.Helper()
+	config := node.Config{
+		Cluster: "released", Peers: peers(t), Logger: quiet(), Variant: "summer", Disks: disks(dir),
+	}
+	for id := process.ID(1); id <= processes; id++ {
+		config.Process, config.Dir = id, filepath.Join(dir, id.String())
+		all = append(all, openAgenda(t, config))
+	}
+	return all
+}
+
+// The snapshots of a struct have its first two entries, and the history has the third. The backup has all.
+func TestStructs(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	dir := released.Unpack(t, "structs")
+	backup, err := os.ReadFile(filepath.Join(dir, "backup"))
+	require.NoError(t, err)
+	alone := node.Config{
+		Cluster: "again", Process: 1, Dir: t.TempDir(), Logger: quiet(),
+		Peers: map[process.ID]string{1: "127.0.0.1:0"},
+	}
+	require.NoError(t, machine.Begin(machine.Config{Node: alone}, bytes.NewReader(backup)))
+
+	at := twoInTheEast()
+	expected := agenda{Last: "c", Entries: map[string]appointment{
+		"a": {Number: 1, At: at}, "b": {Number: 2, At: at}, "c": {Number: 3, At: at},
+	}}
+	for _, r := range append(agendas(t, dir), openAgenda(t, alone)) {
+		var found agenda
+		require.NoError(t, r.Read(ctx, func(a *agenda) { found = agenda{maps.Clone(a.Entries), a.Last} }))
+		require.Equal(t, expected, found)
+		status, err := r.Status(ctx)
+		require.NoError(t, err)
+		require.Greater(t, int(status.First), 1, "the history alone does not give this state")
+		require.Zero(t, status.Fetched, "each replica has opened its own snapshot")
+	}
+}
+
 // restoredConfig is the configuration of a process that continues a backup of the archive machines.
 func restoredConfig(dir string, id process.ID, addresses map[process.ID]string) machine.Config {
 	return machine.Config{FirstVersion: 1, Version: 2, Node: node.Config{

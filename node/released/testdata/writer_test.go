@@ -203,3 +203,24 @@ func TestWriteClaimed(t *testing.T) {
 	require.NoError(t, all[1].CatchUp(t.Context()))
 	require.DirExists(t, filepath.Join(dir, "a", "origin"))
 }
+
+func TestWriteStructs(t *testing.T) {
+	must := func(_ any, err error) { require.NoError(t, err) }
+	ctx, dir := t.Context(), os.Getenv("INTO")
+	require.NoError(t, shared.Format("released", disks(dir)))
+	all := agendas(t, dir)
+	must(all[0].Do(ctx, []byte("a")))
+	must(all[1].Do(ctx, []byte("b")))
+	for _, r := range all {
+		require.NoError(t, r.CatchUp(ctx))
+		must(r.Truncate(ctx))
+	}
+	must(all[2].Do(ctx, []byte("c")))
+	for _, r := range all {
+		require.NoError(t, r.CatchUp(ctx))
+	}
+	var backup bytes.Buffer
+	must(all[0].Backup(ctx, &backup))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "backup"), backup.Bytes(), 0o600))
+	require.DirExists(t, filepath.Join(dir, "a", "origin"))
+}
