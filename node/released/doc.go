@@ -72,6 +72,7 @@
 // Commit c6768a04 has written:
 //
 //	structs     p1 to p3 of a machine with StructImage on summer, its disks a to c, and a backup
+//	journaled   as ordered2; only lifetimes.journal has the lifetime of the key late
 //	segments    shared memory that p5 has used, and claimed for a backup; its headers name no boot
 //
 // Most processes were killed. README.md lists the formats, and the fixtures of other packages.

@@ -78,6 +78,7 @@ func requireCollections(t *testing.T, c *redistest.Client, user map[string]strin
 func TestStore(t *testing.T) {
 	for name, engine := range map[string]string{
 		"store": "", "registers2": "", "ordered2": "ordered", "registers3": "", "ordered3": "ordered",
+		"journaled": "ordered",
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := released.Unpack(t, name)

@@ -14,6 +14,7 @@ import (
 
 	"paxon/kv"
 	"paxon/kv/kvtest"
+	"paxon/node/released"
 )
 
 // journal1 continues file1 with one record. It has the entry of format1 again, and 3 ns have passed.
@@ -39,6 +40,19 @@ func TestTheJournalHasFormat1(t *testing.T) {
 			require.Equal(t, all, loaded(t, path), "%q", damaged)
 		}
 	}
+}
+
+// The file has the lifetime of session, and only the journal has that of late.
+func TestAReleasedJournalIsRead(t *testing.T) {
+	path := filepath.Join(released.Unpack(t, "journaled"), "p1", fileName)
+	left := map[string]float64{}
+	for _, l := range loaded(t, path) {
+		left[l.Key] = l.Left.Seconds()
+	}
+	require.InDeltaMapValues(t, map[string]float64{"session": 1e9 - 20, "late": 1e6 - 10}, left, 5)
+
+	require.NoError(t, os.Remove(path+journalSuffix))
+	require.Len(t, loaded(t, path), 1)
 }
 
 func FuzzJournal(f *testing.F) {
