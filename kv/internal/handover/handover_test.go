@@ -16,7 +16,6 @@ import (
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
-	"paxon/process"
 	"paxon/seasons/generalized"
 )
 
