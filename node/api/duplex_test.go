@@ -39,6 +39,37 @@ func emptyMessages(first, count uint64) string {
 	return fmt.Sprintf("%x\r\n%s\r\n", len(b), b)
 }
 
+// That is how "curl -T -" posts a stream.
+func TestAStreamMayExpectContinue(t *testing.T) {
+	for _, waits := range []string{promise, ""} {
+		withPipes(t, func(t *testing.T, p *pipes) {
+			t.Helper()
+			conn := p.own().stall(p.proxiedHead("Host: curl\r\nExpect: 100-continue\r\n" + waits))
+			defer conn.Close()
+			require.NoError(t, conn.SetDeadline(time.Now().Add(time.Minute)))
+			from := bufio.NewReader(conn)
+			header := func(code int) *http.Response {
+				response, err := http.ReadResponse(from, nil)
+				require.NoError(t, err, waits)
+				require.Equal(t, code, response.StatusCode, waits)
+				return response
+			}
+			response := header(http.StatusContinue)
+			if waits != "" {
+				response = header(http.StatusOK)
+			}
+			_, err := io.WriteString(conn, emptyMessages(1, 1)+"0\r\n\r\n")
+			require.NoError(t, err)
+			if waits == "" {
+				response = header(http.StatusOK)
+			}
+			answers, err := io.ReadAll(response.Body)
+			require.NoError(t, err)
+			require.Contains(t, string(answers), "delivered")
+		})
+	}
+}
+
 func TestAStreamMayAwaitEachAnswer(t *testing.T) {
 	for _, fields := range []string{
 		"Host: direct\r\n", "host: haproxy\r\n" + forwardedFor + gzipped,

@@ -92,6 +92,12 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes),
 		held: r.Header.Get(waitsHeader) != "header",
 	}
+	// Package net/http closes the body if the header of the answer precedes an expected "100 Continue". And a
+	// read of such a body holds the header back while it waits. So both go out before the first read.
+	headerFirst := !s.held && r.Header.Get("Expect") != ""
+	if headerFirst {
+		w.WriteHeader(http.StatusContinue)
+	}
 	if s.held {
 		s.kept = h.held.Share(0) // It never waits for room, so it need not reserve any.
 	}
@@ -101,7 +107,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithCancel(r.Context())
 	context.AfterFunc(ctx, s.stop)
 	var helpers sync.WaitGroup
-	helpers.Go(func() { s.read(node.Abandonable(ctx), r.Body) })
+	read := func() { s.read(node.Abandonable(ctx), r.Body) }
 	helpers.Go(func() { s.watch(ctx) })
 
 	w.Header().Set("Content-Type", msgpackType)
@@ -109,11 +115,18 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	// on the next request of the connection: golang/go#68560.
 	w.Header().Set("Connection", "close")
 	w.Header().Set(bufferingHeader, "no")
+	if !headerFirst {
+		helpers.Go(read)
+	}
 	if s.held {
 		s.awaitBody()
 	}
 	w.WriteHeader(http.StatusOK)
-	whole := control.Flush() == nil && s.write(w, control.Flush)
+	whole := control.Flush() == nil
+	if headerFirst {
+		helpers.Go(read)
+	}
+	whole = whole && s.write(w, control.Flush)
 	gone := r.Context().Err() != nil && !s.pace.Closed() // A read that has failed ends the context too.
 	// No more can be answered, so reading ends.
 	cancel()
