@@ -105,6 +105,11 @@ func (p *CASPaxos) enough(c *cell, reading bool, acked []process.ID) bool {
 	}
 }
 
+// mostLooks is how many registers rest looks at for each new one. Those with operations stay, so without a
+// limit it would look at all of them each time. A round through the list adds an eighth of its length and
+// frees all others, so the list stays within Limits.Arrays, or 8/7 of Limits.Keys.
+const mostLooks = 8
+
 // rest frees the oldest registers in use if there are more than Limits.Arrays. It spares those with
 // operations, and the one that is about to be used. Without stable storage it frees none: they could not be
 // made again.
@@ -112,7 +117,7 @@ func (p *CASPaxos) rest(used *cell) {
 	if p.parts.Cells == nil {
 		return
 	}
-	for range len(p.arrays) - p.parts.Limits.Arrays {
+	for range min(len(p.arrays)-p.parts.Limits.Arrays, mostLooks) {
 		c := p.arrays[0]
 		p.arrays[0] = nil
 		p.arrays = p.arrays[1:]

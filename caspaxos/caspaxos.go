@@ -63,6 +63,7 @@ type Limits struct {
 	// requests at each other could both reject everything.
 	Kept int
 	// Arrays is how many registers stay in memory in their working form, beside those with operations.
+	// It may be exceeded while all of them together are no more than 8/7 of Keys.
 	Arrays int
 	// Key and Value are the greatest lengths of a key and a value, in bytes.
 	Key, Value int

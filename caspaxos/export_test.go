@@ -2,6 +2,14 @@ package caspaxos
 
 import "paxon/process"
 
+// InUse returns the keys whose registers are in their working form, in the order in which rest looks at them.
+func (p *CASPaxos) InUse() (keys []string) {
+	for _, c := range p.arrays {
+		keys = append(keys, c.key)
+	}
+	return keys
+}
+
 // Encoded is the configuration as the register of the configurations holds it, and DecodeConfiguration
 // reads it.
 func (c Configuration) Encoded() []byte { return c.encode() }

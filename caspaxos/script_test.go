@@ -3,6 +3,7 @@ package caspaxos_test
 import (
 	"bytes"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -57,4 +58,42 @@ func TestOneRoundTripAfterOtherKeys(t *testing.T) {
 	require.Contains(t, trace.String(), caspaxos.Accept.String()+"(")
 	require.NotContains(t, trace.String(), caspaxos.Prepare.String()+"(")
 	require.Equal(t, "ab", string(c.read(2, "0").Value))
+}
+
+// begin starts a change of a key at p1, and lets no time pass.
+func (c *cluster) begin(key string, done func(caspaxos.Outcome)) {
+	c.world.Call(1, func() {
+		require.Equal(c.t, caspaxos.Pending, c.at(1).Change(key, caspaxos.Append{Value: []byte("a")}, done))
+	})
+}
+
+// A register that is looked at and spared moves to the end of the list.
+func TestANewRegisterLooksAtFewOthers(t *testing.T) {
+	c := newCluster(t, 1, 1)
+	c.change(1, "first", caspaxos.Append{})
+	for i := range 3 * caspaxos.DefaultLimits().Arrays / 2 {
+		c.begin(fmt.Sprint(i), func(caspaxos.Outcome) {})
+	}
+	before := c.at(1).InUse()
+	require.Greater(t, len(before), caspaxos.DefaultLimits().Arrays+100)
+	c.begin("last", func(caspaxos.Outcome) {})
+	require.Less(t, slices.Index(before, c.at(1).InUse()[0]), 10)
+}
+
+func TestRegistersInUseStayBounded(t *testing.T) {
+	c, limits := newCluster(t, 1, 1), caspaxos.DefaultLimits()
+	keys, ended := 3*limits.Keys, 0
+	for i := range keys {
+		c.begin(fmt.Sprint(i), func(caspaxos.Outcome) {
+			ended++
+			if ended%100 == 0 {
+				require.LessOrEqual(t, len(c.at(1).InUse()), limits.Keys*8/7+1)
+			}
+		})
+	}
+	c.until(time.Minute, func() bool { return ended == keys })
+	for i := range limits.Keys / 6 {
+		c.change(1, fmt.Sprint("later", i), caspaxos.Append{})
+	}
+	require.Len(t, c.at(1).InUse(), limits.Arrays)
 }
