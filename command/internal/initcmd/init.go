@@ -1,6 +1,7 @@
 package initcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,6 +24,9 @@ const (
 	pause = 100 * time.Millisecond
 	// lasting is how many answers in a row must give a reason before it is noted. Most pass at once.
 	lasting = 5
+	// mostUnpermitted is how many answers in a row may lack the permission. Behind a balancer, they come from
+	// the other founders.
+	mostUnpermitted = 50
 	// answerTime is how long one question may take.
 	answerTime = 15 * time.Second
 	// startTime is how long the command waits for the port of a process that has just been started.
@@ -84,19 +88,23 @@ func permit(ctx context.Context, ask founder) (envelope.Founding, error) {
 // await follows a process that has got the permission. It never gives that again, because the person has
 // judged only this start of the process.
 func await(ctx context.Context, ask founder, state envelope.Founding, note func(string, ...any)) error {
-	last, repeats := "", 0
+	last, repeats, unpermitted := "", 0, 0
 	for state.Problem != "" {
 		problem := shorten(state.Problem)
-		if state.AwaitsInit {
-			return fmt.Errorf("the process has restarted or was called, and so has lost the permission: %s",
-				problem)
-		}
-		if problem != last {
-			last, repeats = problem, 0
-		}
-		repeats++
-		if repeats == lasting {
-			note("waiting: %s", problem)
+		switch {
+		case !state.AwaitsInit:
+			if problem != last {
+				last, repeats = problem, 0
+			}
+			repeats, unpermitted = repeats+1, 0
+			if repeats == lasting {
+				note("waiting: %s", problem)
+			}
+		case unpermitted < mostUnpermitted:
+			unpermitted++
+		default:
+			return fmt.Errorf("a balancer at --to has turned to another process, or the process has "+
+				"restarted or was called, and so has lost the permission: %s", problem)
 		}
 		err := wait.For(ctx, pause)
 		if err == nil {
@@ -104,7 +112,7 @@ func await(ctx context.Context, ask founder, state envelope.Founding, note func(
 		}
 		if ctx.Err() != nil {
 			const keeps = "the process keeps the permission until it stops"
-			err := fmt.Errorf("not ready: %w: %s", context.Cause(ctx), problem)
+			err := fmt.Errorf("not ready: %w: %s", context.Cause(ctx), cmp.Or(last, problem))
 			return &cli.ResumableError{Err: err, How: keeps}
 		}
 		if err != nil {

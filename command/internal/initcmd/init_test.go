@@ -68,6 +68,18 @@ func TestALostPermissionIsNotGivenAgain(t *testing.T) {
 	})
 }
 
+func TestTheOtherFoundersBehindABalancerEndNoWait(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var said notes
+		permitted := envelope.Founding{Problem: "it listens"}
+		other := envelope.Founding{AwaitsInit: true, Problem: "it waits"}
+		states := slices.Repeat([]envelope.Founding{other, other, permitted}, mostUnpermitted)
+		states = append(states, envelope.Founding{})
+		require.NoError(t, await(t.Context(), telling(t, states...), permitted, said.add))
+		require.Equal(t, notes{"waiting: it listens"}, said)
+	})
+}
+
 func TestAnEndOfTheWaitSaysWhatIsLeft(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
