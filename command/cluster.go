@@ -73,7 +73,7 @@ Exit status: 0 only if all processes have delivered the same lines.`,
 	addVariantFlag(f, p, &o.Variant)
 	f.StringArrayVar(&o.Crashes, "crash", nil,
 		"kill process ID when PERCENT of the input is broadcast: `ID@PERCENT`; may be repeated")
-	f.Var((*decimals)(&o.Liars), "liar", "make process `ID` of a Byzantine variant lie; may be repeated")
+	f.UintSliceVar(&o.Liars, "liar", nil, "make process `ID` of a Byzantine variant lie; may be repeated")
 	f.StringVarP(&o.Out, "out", "o", "",
 		"write what each process delivers to the directory `OUT` (default DIR/out, or ./out without --dir)")
 	f.StringVarP(&o.Dir, "dir", "d", "",

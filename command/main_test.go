@@ -118,7 +118,7 @@ func TestBadInput(t *testing.T) {
 		{"torture --duration 10", 2, `--duration "10": expected a duration, such as 500ms or 10s`},
 		{"sim --seed 99999999999999999999", 2, "expected a smaller number"},
 		{"sim --seed -99999999999999999999", 2, "expected a whole number from 0 on"},
-		{"draw x --instance 1,0x10", 2, "expected whole numbers with commas between them"},
+		{"draw x --instance 1,-2", 2, "expected whole numbers with commas between them"},
 		{"kv membres", 2, `unknown command "membres": expected one of members, node; do you mean "members"?`},
 		{"cluster --variant zab " + lines, 2, `"zab": expected one of crash-stop, paxos, `},
 		{"cluster --crash 4@30 " + lines, 2, "process 4 of 3: expected 1 to 3"},

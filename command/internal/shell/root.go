@@ -35,6 +35,7 @@ func Root(p cli.Program, root *cobra.Command, groups ...Group) *cobra.Command {
 		root.AddCommand(g.Commands...)
 	}
 	nameAll(root, root)
+	readAsDecimals(root)
 	return root
 }
 
