@@ -34,6 +34,7 @@ type broadcasts struct {
 	heard     map[process.ID]heartbeat
 	retention retention
 	behind    behind
+	rests     rests
 	gaps      gaps
 	claims    *claims.Claims
 	progress  progress
@@ -83,6 +84,7 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		hears := slices.Contains(m.Hears, l.network.self)
 		l.heard[from] = heartbeat{next: register.Instance(m.Progress.Next), at: time.Now(), hears: hears}
 		l.behind.look(l.parts.TOB())
+		l.rests.look(l.parts.TOB())
 		for _, a := range l.attachments {
 			a.heard(from, m.Progress)
 		}

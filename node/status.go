@@ -45,6 +45,8 @@ type Status struct {
 	HeldFor   process.ID
 	// CatchingUp says that this process takes no part in new instances yet (tob.Behind).
 	CatchingUp bool
+	// RestsFor are the voters for which this process, as the leader, slows writes down so that they catch up.
+	RestsFor []process.ID
 	// LeftBehind is above 0 if this process cannot catch up from the peers that it hears. It is then the
 	// oldest instance that the others keep, which is beyond NextBatch.
 	LeftBehind register.Instance
@@ -109,6 +111,7 @@ func (n *Node) status() Status {
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.CatchingUp = n.loop.parts.TOB().Pace(n.id) == tob.Behind
+	s.RestsFor = n.loop.parts.TOB().RestsFor()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
 	s.voteless, s.stalled = n.demoted(), n.loop.progress.stalled()
 	for _, a := range n.attachments {

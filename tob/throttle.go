@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/process"
 	"paxon/register"
 )
 
@@ -71,15 +72,35 @@ type throttle struct {
 	from   int64         // and the odometer at that measurement.
 }
 
+// throttles reports whether this variant and its host have a throttle.
+func (t *TOB) throttles() bool { return t.Pacing != nil && t.Upstream == nil }
+
+// helps reports whether this process leads, and would rest for a voter if that needed it.
+func (t *TOB) helps(p process.ID) bool {
+	o := t.peers[p]
+	return t.leader == t.self && o != nil && o.comeback.Value.helped() && t.hears(p)
+}
+
+// RestsFor returns the voters for which this leader holds its proposals back, so that they catch up. A voter
+// is among them from the first rest until it has caught up, or the leader gives up on it.
+func (t *TOB) RestsFor() (voters []process.ID) {
+	for _, p := range t.Configurations.view.Value.latest.Members {
+		if t.helps(p) && t.peers[p].comeback.Value.throttled > 0 {
+			voters = append(voters, p)
+		}
+	}
+	return voters
+}
+
 // switchThrottle follows each regular heartbeat. While the throttle is on, it also precedes each batch,
 // because the last heartbeat of a voter may have come.
 func (t *TOB) switchThrottle() {
 	s, wasOn := &t.throttle.Value, t.throttle.Value.on
 	s.on, s.parts = false, 0
 	for _, p := range t.Configurations.view.Value.latest.Members {
-		if o := t.peers[p]; t.leader == t.self && o != nil && o.comeback.Value.helped() && t.hears(p) {
+		if t.helps(p) {
 			s.on = true
-			s.parts = max(s.parts, o.comeback.Value.rests(int64(t.Limits.Update)))
+			s.parts = max(s.parts, t.peers[p].comeback.Value.rests(int64(t.Limits.Update)))
 		}
 	}
 	switch {

@@ -2,9 +2,12 @@ package tob
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 )
+
+const beat = 100 * time.Millisecond
 
 // Each case gives the bytes that the follower could deliver between two heartbeats, while the leader works
 // and while it rests. They are in hundredths of what the leader decides without rests.
@@ -12,25 +15,28 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 	const update, hundredth, beats = 1 << 20, 2 << 10, 20_000
 	for name, c := range map[string]struct {
 		working, resting int64
+		alone            int64   // What the leader decides while the follower is away.
 		kept             float64 // The share of their rate without rests that the clients keep.
 	}{
-		"an equal share of the link": {100, 200, 0.70},
-		"a tenth of the link":        {11, 111, 0.39},
-		"nothing of the link":        {0, 100, 0.36},
-		"an equal disk":              {100, 100, 0.53},
-		"a thin line":                {25, 25, 1},
-		"a line of half the speed":   {50, 50, 0.98},
-		"a hung disk":                {0, 0, 1},
-		"room to catch up":           {300, 300, 1},
+		"an equal share of the link": {100, 200, 200, 0.70},
+		"a tenth of the link":        {11, 111, 111, 0.39},
+		"nothing of the link":        {0, 100, 100, 0.36},
+		"an equal disk":              {100, 100, 100, 0.53},
+		"a thin line":                {25, 25, 0, 1},
+		"a line of half the speed":   {50, 50, 0, 0.98},
+		"a hung disk":                {0, 0, 100, 1},
+		"a third of the link":        {54, 54, 154, 0.99},
+		"room to catch up":           {300, 300, 100, 1},
 	} {
 		back := newComeback(update)
 		back.moves, back.lag, back.firstLag = true, 1<<40, 1<<40
+		back.missed, back.away = 50*c.alone*hundredth, 50*beat
 		var all int64
 		for range beats {
 			rests := int64(back.rests(update))
 			decided := 100 * hundredth * workParts / (workParts + rests)
 			delivered := hundredth * (c.working*workParts + c.resting*rests) / (workParts + rests)
-			back.count(delivered, decided, update, rests > 0)
+			back.count(delivered, decided, update, beat, rests > 0)
 			all += decided
 		}
 		assert.InDelta(t, c.kept, float64(all)/(100*hundredth*beats), 0.02, name)
@@ -43,7 +49,27 @@ func TestTheRestsForOneComebackEnd(t *testing.T) {
 	back := comeback{moves: true, speed: lumpBytes, need: lumpBytes, firstLag: update}
 	for range 4 {
 		assert.Positive(t, back.rests(update))
-		back.count(update, update, update, true)
+		back.count(update, update, update, beat, true)
 	}
 	assert.Zero(t, back.rests(update))
+}
+
+func TestARestartGivesNoNewTry(t *testing.T) {
+	const update = 1 << 20
+	for name, c := range map[string]struct {
+		back     comeback
+		restarts int
+		speed    int64
+	}{
+		"it has gained":        {comeback{speed: lumpBytes, spare: update}, 5, 3 * update},
+		"its try has begun":    {comeback{speed: update, spare: update}, 1, 2 * update},
+		"it crashes in a loop": {comeback{speed: update, spare: update}, 5, 2 * update},
+		"its try has failed":   {comeback{speed: -1, spare: update}, 5, -1},
+		"it is overdue":        {comeback{speed: lumpBytes, firstLag: 1, throttled: 4}, 5, -shortestWait},
+	} {
+		for range c.restarts {
+			c.back.restart(update)
+		}
+		assert.Equal(t, c.speed, c.back.speed, name)
+	}
 }

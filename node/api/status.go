@@ -53,6 +53,7 @@ type status struct {
 	Byzantine     *client.Byzantine `json:"byzantine,omitempty"`
 
 	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
+	RestsFor   []process.ID         `json:"restsFor,omitempty"` // Voters that catch up.
 	Damaged    []string             `json:"damaged,omitempty"`  // Files.
 	Warnings   map[string]string    `json:"warnings,omitempty"` // By kind.
 
@@ -138,14 +139,14 @@ type storage struct {
 }
 
 func (h *handler) status(w http.ResponseWriter, r *http.Request) {
-	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultTimeout, errors.New(
-		"the event loop does not answer: /metrics has the figures that do not need it"))
-	defer cancel()
-	others, err := h.askPeers(ctx, r)
+	others, err := h.askPeers(r)
 	if err != nil {
 		answerError(w, err)
 		return
 	}
+	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultTimeout, errors.New(
+		"the event loop does not answer: /metrics has the figures that do not need it"))
+	defer cancel()
 	out, err := h.ownStatus(ctx, func(err error) error { return h.shownError(r, err) })
 	if err != nil {
 		answerError(w, err)
@@ -189,7 +190,8 @@ func statusOf(s node.Status) status {
 		FirstBatch: uint64(s.FirstBatch), NextBatch: uint64(s.NextBatch),
 		Delivered: s.Delivered, Pending: s.Pending, Clients: s.Clients, Healthy: s.Healthy,
 		HeldBytes: s.HeldBytes, HeldFor: uint32(s.HeldFor), LeftBehind: uint64(s.LeftBehind),
-		Peers: []peer{}, Strangers: s.Links.Strangers, Refused: s.Links.Refused,
+		RestsFor: s.RestsFor,
+		Peers:    []peer{}, Strangers: s.Links.Strangers, Refused: s.Links.Refused,
 		Refusal: s.Links.Refusal, Directories: s.Directories,
 		Storage: storage{
 			s.Storage.Segments, s.Storage.Bytes, s.Storage.Records, s.Storage.RecordBytes,

@@ -14,7 +14,7 @@ import (
 
 // askPeers returns what the peers say about themselves, if a request has asked for that. A client without
 // credentials gets nothing, and causes no packet.
-func (h *handler) askPeers(ctx context.Context, r *http.Request) (map[process.ID]json.RawMessage, error) {
+func (h *handler) askPeers(r *http.Request) (map[process.ID]json.RawMessage, error) {
 	if !r.URL.Query().Has("others") {
 		return nil, nil
 	}
@@ -26,7 +26,7 @@ func (h *handler) askPeers(ctx context.Context, r *http.Request) (map[process.ID
 	if h.guard.withheld(r) != "" {
 		return nil, nil
 	}
-	return inquiry.Of(h.monitor.Log()).Ask(ctx, within), nil
+	return inquiry.Of(h.monitor.Log()).Ask(r.Context(), within), nil
 }
 
 // describe is the inquiry.Describe of a process with an API.

@@ -65,6 +65,8 @@ func collectNode(out emitter, s node.Status) {
 			float64(p.Kept), "peer", p.ID.String())
 		out.gauge("paxon_peer_silence_seconds", "Time since the last heartbeat of the peer.",
 			p.Silence.Seconds(), "peer", p.ID.String())
+		out.flag("paxon_leader_rests", "1 if this leader slows writes down so that the peer catches up.",
+			slices.Contains(s.RestsFor, p.ID), "peer", p.ID.String())
 		collectOrder(out, p)
 		if p.Next > 0 {
 			out.gauge("paxon_peer_lag_instances", "Instances that the peer lacked at its last heartbeat.",

@@ -132,6 +132,13 @@ func TestStatusHasALineForEachWarning(t *testing.T) {
 	require.NoError(t, v.failure())
 }
 
+func TestStatusNamesTheVoterThatTheLeaderRestsFor(t *testing.T) {
+	leader := client.Status{Process: 1, Ready: true, Raw: []byte(`{"restsFor": [3]}`)}
+	v := overviewOf([]answer[client.Status]{{value: leader}}, time.Time{})
+	require.Contains(t, v.text(), "p1 rests so that p3 catches up")
+	require.NoError(t, v.failure())
+}
+
 // rounds ends a watch after three rounds.
 type rounds struct {
 	count int

@@ -4,12 +4,16 @@ package comeback_test
 
 import (
 	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/api"
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/seasons/catalog"
@@ -99,6 +103,52 @@ func TestCU1HoldsInOtherClusters(t *testing.T) {
 	s.check(t, "a snapshot on full disks")
 }
 
+// The second restart comes before the first UPDATE has arrived, or in the middle of the catch-up.
+func TestCU1HoldsAfterASecondRestart(t *testing.T) {
+	for s, ups := range map[setting][]time.Duration{
+		fullLinks(catalog.Default): {time.Second / 2, 7 * time.Second},
+		fullDisks(catalog.Default): {7 * time.Second},
+	} {
+		for _, up := range ups {
+			s.play(t, func(c *scene) {
+				away := c.restart(s.downtime())
+				c.pass(up)
+				away += c.restart(time.Second)
+				var ready bool
+				share := c.rate(func() { ready = c.readyWithin(5 * away) }) / c.usual
+				require.True(c.t, ready, "CU1 Catch-up, after %v", up)
+				require.Greater(c.t, share, 0.5, "CU1 Catch-up, after %v", up)
+			})
+		}
+	}
+}
+
+func TestTheLeaderShowsForWhomItRests(t *testing.T) {
+	fullLinks(catalog.Default).play(t, func(c *scene) {
+		get := func(path string) string {
+			w := httptest.NewRecorder()
+			api.New(c.Node(leader)).ServeHTTP(w, httptest.NewRequest(http.MethodGet, path, nil))
+			return w.Body.String()
+		}
+		away := c.restart(c.setting.downtime())
+		c.pass(3 * time.Second)
+		require.Contains(c.t, get("/v1/status"), `"restsFor":[3]`)
+		require.Contains(c.t, get("/metrics"), `paxon_leader_rests{peer="p3",process="p1"} 1`)
+		require.Contains(c.t, get("/metrics"), `paxon_leader_rests{peer="p2",process="p1"} 0`)
+
+		require.True(c.t, c.readyWithin(5*away))
+		require.NotContains(c.t, get("/v1/status"), "restsFor")
+		require.Contains(c.t, get("/metrics"), `paxon_leader_rests{peer="p3",process="p1"} 0`)
+		var lines []string
+		for _, e := range c.logged.AllEntries() {
+			if strings.Contains(e.Message, " rests ") {
+				lines = append(lines, fmt.Sprintf("%v %.20s", e.Data["peer"], e.Message))
+			}
+		}
+		require.Equal(c.t, []string{"p3 the leader rests so ", "p3 the leader no longer"}, lines)
+	})
+}
+
 // The leader has 16 MB open, which take five seconds on its link.
 func TestCU1HoldsWithAFullWindow(t *testing.T) {
 	const v, link = catalog.Default, 50e6
@@ -142,6 +192,52 @@ func TestCU2AThinLineSetsNoPace(t *testing.T) {
 		require.Greater(c.t, withTheTry, c.usual, "CU2 Own pace")
 		c.requireOwnPace(1.6 * c.usual)
 	})
+}
+
+// requireFourFifths lets 35 s pass, and calls each with the number of each second. The clients must keep
+// four fifths of a rate in any 20 s.
+func (c *scene) requireFourFifths(rate float64, each func(second int)) {
+	const window = 20
+	var answers []int64
+	for second := range 35 {
+		each(second)
+		answers = append(answers, c.answers.Load())
+		if second >= window {
+			kept := float64(answers[second]-answers[second-window]) / window / rate
+			require.Greater(c.t, kept, 0.8, "CU2 Own pace, until second %d", second)
+		}
+		c.pass(time.Second)
+	}
+}
+
+// The voter gains during the rests, but could not keep up with the usual rate.
+func TestCU2AThirdOfTheLinkSetsNoPace(t *testing.T) {
+	for _, down := range []time.Duration{time.Second, 5 * time.Second} {
+		fullLinks(catalog.Default).play(t, func(c *scene) {
+			c.Limit(late, fullLink, 7e6)
+			c.restart(down)
+			c.requireFourFifths(c.usual, func(int) {})
+		})
+	}
+}
+
+func TestCU2ACrashLoopSetsNoPace(t *testing.T) {
+	for _, line := range []int64{fullLink / 5, 7e6} {
+		fullLinks(catalog.Default).play(t, func(c *scene) {
+			c.Limit(late, fullLink, line)
+			c.restart(3 * time.Second)
+			c.requireFourFifths(c.usual, func(second int) {
+				switch second % 7 {
+				case 6:
+					c.Kill(late)
+				case 0:
+					if second > 0 {
+						c.Start(late)
+					}
+				}
+			})
+		})
+	}
 }
 
 // The callers wait for round trips, and fill only the thin line. A try of the rests would take minutes.

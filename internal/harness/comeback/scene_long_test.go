@@ -12,6 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/sirupsen/logrus"
+	logtest "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -55,6 +57,7 @@ type scene struct {
 	t        *testing.T
 	setting  setting
 	replicas map[process.ID]*machine.Replica[*ballast]
+	logged   logtest.Hook // The lines of all processes.
 
 	answers atomic.Int64
 	usual   float64 // Answers a second, while all processes run.
@@ -117,6 +120,7 @@ func (s setting) composition(t *testing.T) *seasons.Variant {
 }
 
 func (c *scene) open(config node.Config) (*node.Node, error) {
+	config.Logger.(*logrus.Logger).AddHook(&c.logged)
 	if c.setting.snapshot == 0 {
 		return node.Open(config)
 	}
