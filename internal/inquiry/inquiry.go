@@ -16,8 +16,9 @@ import (
 )
 
 const (
-	// MostWait is the longest that a process waits for the answers of its peers.
-	MostWait = time.Second
+	// MostWait is the longest that a process waits for the answers of its peers. On a full link, a question
+	// waits for seconds behind other packets.
+	MostWait = 10 * time.Second
 	// describeTime bounds the making of one answer.
 	describeTime = 2 * time.Second
 	// maxAnswer bounds the status of one process, and maxAnswers those of all peers together. A client takes

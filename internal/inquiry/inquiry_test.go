@@ -40,7 +40,7 @@ func asking(t *testing.T, peers ...Describe) *Desk {
 
 func saying(status any) Describe { return func(context.Context) (any, error) { return status, nil } }
 
-func TestAPeerThatHangsCostsASecondAndOnlyItsOwnAnswer(t *testing.T) {
+func TestAPeerThatHangsCostsTheLongestWaitAndOnlyItsOwnAnswer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		hangs := func(ctx context.Context) (any, error) {
 			<-ctx.Done()
@@ -50,6 +50,16 @@ func TestAPeerThatHangsCostsASecondAndOnlyItsOwnAnswer(t *testing.T) {
 		require.Equal(t, map[process.ID]json.RawMessage{2: []byte("2")}, d.Ask(t.Context(), time.Hour))
 		require.Equal(t, MostWait, time.Since(begun))
 		require.Empty(t, d.calls)
+	})
+}
+
+func TestAnAnswerMayWaitOnAFullLink(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		late := func(context.Context) (any, error) {
+			<-time.After(5 * time.Second)
+			return 2, nil
+		}
+		require.Len(t, asking(t, late).Ask(t.Context(), 8*time.Second), 1)
 	})
 }
 

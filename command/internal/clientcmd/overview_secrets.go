@@ -83,11 +83,16 @@ type Trusts struct {
 	Asked process.ID
 	// Of has each process of the newest configuration. It is nil for one that has not told.
 	Of map[process.ID]*secure.Trust
+	// Disconnected are the processes that have not told, and that no other one is connected to.
+	Disconnected []process.ID
 }
 
-// AskTrusts returns a function that asks the cluster for its Trusts, through the one process of --to. The
-// error is a *cli.UsageError.
-func (p *Ports) AskTrusts(timeout time.Duration) (func(context.Context) (Trusts, error), error) {
+// TrustsQuestion asks a cluster for its Trusts. It waits for the peers of the asked process for some time.
+type TrustsQuestion func(ctx context.Context, within time.Duration) (Trusts, error)
+
+// AskTrusts returns a question that goes through the one process of --to. The time-out begins after the
+// wait for its peers. The error is a *cli.UsageError.
+func (p *Ports) AskTrusts(timeout time.Duration) (TrustsQuestion, error) {
 	from, err := p.sources(timeout)
 	if err != nil {
 		return nil, err
@@ -95,7 +100,8 @@ func (p *Ports) AskTrusts(timeout time.Duration) (func(context.Context) (Trusts,
 	if err := OnlyOne(len(from.apis)+len(from.stores), "the process on this machine"); err != nil {
 		return nil, err
 	}
-	return func(ctx context.Context) (Trusts, error) {
+	return func(ctx context.Context, within time.Duration) (Trusts, error) {
+		from.within, from.timeout = within, within+timeout
 		answers := from.statuses(ctx)
 		if err := answers[0].err; err != nil {
 			return Trusts{}, err
@@ -103,6 +109,9 @@ func (p *Ports) AskTrusts(timeout time.Duration) (func(context.Context) (Trusts,
 		t := Trusts{Asked: answers[0].value.Process, Of: map[process.ID]*secure.Trust{}}
 		for _, r := range overviewOf(answers, time.Now()).Processes {
 			t.Of[r.Process] = r.profile.Trust
+			if r.State == unreachable {
+				t.Disconnected = append(t.Disconnected, r.Process)
+			}
 		}
 		return t, nil
 	}, nil

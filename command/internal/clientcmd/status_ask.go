@@ -24,21 +24,23 @@ type sources struct {
 	apis    []*client.Client
 	stores  []Store
 	timeout time.Duration
+	within  time.Duration // How long a source waits for its peers.
 }
 
 func (p *Ports) sources(timeout time.Duration) (s sources, err error) {
 	s.timeout = timeout
+	half := max(timeout/2, time.Nanosecond) // A peer that hangs must not cost the whole answer.
+	s.within = min(half, time.Second)
 	s.apis, s.stores, err = p.Open()
 	return s, err
 }
 
 // statuses returns an answer for each source. Those that other processes have given through a source follow.
 func (s sources) statuses(ctx context.Context) []answer[client.Status] {
-	within := max(s.timeout/2, time.Nanosecond) // A peer that hangs must not cost the whole answer.
-	heard := s.askStores(ctx, within)
+	heard := s.askStores(ctx, s.within)
 	if len(s.apis) > 0 {
 		heard = askAll(ctx, s.apis, s.timeout, func(c *client.Client, ctx context.Context) (told, error) {
-			return askAPI(ctx, c, within)
+			return askAPI(ctx, c, s.within)
 		})
 	}
 	var answers []answer[client.Status]

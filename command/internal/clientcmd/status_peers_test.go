@@ -109,6 +109,18 @@ func TestAMissedRotationShows(t *testing.T) {
 	require.Contains(t, text, "p3 would refuse a new connection of p1, p2")
 }
 
+func TestTrustsNameADisconnectedProcess(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{})
+	o := statusOf(t, "http://"+serve(t, c.Node(1)))
+	ask, err := o.AskTrusts(time.Minute)
+	require.NoError(t, err)
+	c.Kill(3)
+	awaitTable(t, c, o, "leader ready, member ready, member unreachable: <nil>")
+	all, err := ask(t.Context(), time.Second)
+	require.NoError(t, err)
+	require.Equal(t, []process.ID{3}, all.Disconnected)
+}
+
 func TestAStoreShowsItsStatusAtItsPortForClients(t *testing.T) {
 	p, err := host.Open(host.Config{
 		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),

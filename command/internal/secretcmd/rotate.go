@@ -12,6 +12,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/internal/inquiry"
 	"paxon/internal/text"
 	"paxon/internal/wait"
 	"paxon/node/secure"
@@ -20,7 +21,10 @@ import (
 const (
 	// pause is the time between two looks at the cluster.
 	pause = 500 * time.Millisecond
-	// answerTime is how long one look may take.
+	// firstWait is how long the first look waits for the peers. Each later one waits twice as long, because
+	// the answers are late on full links.
+	firstWait = time.Second
+	// answerTime is how long one look may take beyond that.
 	answerTime = 5 * time.Second
 )
 
@@ -35,7 +39,7 @@ type Rotate struct {
 type rotation struct {
 	path string
 	next secrets
-	ask  func(context.Context) (clientcmd.Trusts, error)
+	ask  clientcmd.TrustsQuestion
 	out  io.Writer
 	note func(format string, args ...any)
 }
@@ -92,7 +96,7 @@ func (r rotation) checkFile(ctx context.Context) error {
 	if err != nil {
 		return &cli.UsageError{Err: err}
 	}
-	all, err := r.ask(ctx)
+	all, err := r.ask(ctx, firstWait)
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), err)
 	}
@@ -126,8 +130,9 @@ func (r rotation) step(what string, done func(secure.Trust) bool, change func(ol
 
 // await waits until something holds at all processes. It outlasts a restart of the own one.
 func (r rotation) await(ctx context.Context, what string, holds func(secure.Trust) bool) error {
-	for noted := ""; ; {
-		all, err := r.ask(ctx)
+	noted := ""
+	for within := firstWait; ; within = min(2*within, inquiry.MostWait) {
+		all, err := r.ask(ctx, within)
 		awaited := awaitedIn(all, what, holds)
 		if err != nil {
 			awaited = text.Printable(err.Error())
@@ -154,11 +159,14 @@ func awaitedIn(all clientcmd.Trusts, what string, holds func(secure.Trust) bool)
 	if own := all.Of[all.Asked]; own != nil && !holds(*own) {
 		return fmt.Sprintf("%v has not read the changed file: check that its key tls names it", all.Asked)
 	}
-	var late, silent []string
+	var late, silent, absent []string
 	for _, p := range slices.Sorted(maps.Keys(all.Of)) {
-		if t := all.Of[p]; t == nil {
+		switch t := all.Of[p]; {
+		case slices.Contains(all.Disconnected, p):
+			absent = append(absent, p.String())
+		case t == nil:
 			silent = append(silent, p.String())
-		} else if !holds(*t) {
+		case !holds(*t):
 			late = append(late, p.String())
 		}
 	}
@@ -168,8 +176,12 @@ func awaitedIn(all clientcmd.Trusts, what string, holds func(secure.Trust) bool)
 			strings.Join(late, ", "), what))
 	}
 	if len(silent) > 0 {
-		reasons = append(reasons, fmt.Sprintf("no answer of %s: start, upgrade or remove each of these",
-			strings.Join(silent, ", ")))
+		reasons = append(reasons, fmt.Sprintf("connected, but no answer yet of %s: if that lasts, look for "+
+			"a full link, or a process that hangs or needs an upgrade", strings.Join(silent, ", ")))
+	}
+	if len(absent) > 0 {
+		reasons = append(reasons, fmt.Sprintf("no connection to %s: start or remove each of these",
+			strings.Join(absent, ", ")))
 	}
 	return strings.Join(reasons, "; ")
 }

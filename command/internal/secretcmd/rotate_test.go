@@ -38,7 +38,9 @@ type machines struct {
 	t         *testing.T
 	dir       string
 	old, next secrets
-	silent    process.ID
+	silent    process.ID    // It answers late.
+	delay     time.Duration // Of its answer.
+	down      bool          // It is not connected.
 }
 
 func newMachines(t *testing.T) *machines {
@@ -53,7 +55,7 @@ func newMachines(t *testing.T) *machines {
 
 func (m *machines) path(p process.ID) string { return filepath.Join(m.dir, p.String()) }
 
-func (m *machines) look(at process.ID) (clientcmd.Trusts, error) {
+func (m *machines) look(at process.ID, within time.Duration) (clientcmd.Trusts, error) {
 	all := clientcmd.Trusts{Asked: at, Of: map[process.ID]*secure.Trust{}}
 	for p := range process.ID(3) {
 		file, err := read(m.path(p + 1))
@@ -62,7 +64,10 @@ func (m *machines) look(at process.ID) (clientcmd.Trusts, error) {
 		}
 		all.Of[p+1] = &file.Trust
 	}
-	if m.silent != 0 {
+	if m.down {
+		all.Disconnected = []process.ID{m.silent}
+	}
+	if m.down || within < m.delay && at != m.silent {
 		all.Of[m.silent] = nil
 	}
 	return all, nil
@@ -70,7 +75,7 @@ func (m *machines) look(at process.ID) (clientcmd.Trusts, error) {
 
 // requireConnectable fails unless each file accepts the secret with which each other one signs.
 func (m *machines) requireConnectable() {
-	all, err := (&machines{dir: m.dir}).look(1)
+	all, err := (&machines{dir: m.dir}).look(1, 0)
 	require.NoError(m.t, err)
 	for _, own := range all.Of {
 		for _, other := range all.Of {
@@ -85,7 +90,9 @@ func (m *machines) rotate(p process.ID) error {
 	defer cancel()
 	return rotation{
 		path: m.path(p), next: m.next, out: io.Discard, note: func(string, ...any) {},
-		ask: func(context.Context) (clientcmd.Trusts, error) { return m.look(p) },
+		ask: func(_ context.Context, within time.Duration) (clientcmd.Trusts, error) {
+			return m.look(p, within)
+		},
 	}.run(ctx)
 }
 
@@ -124,14 +131,36 @@ func TestMachinesThatTakeTurnsCanAlwaysConnect(t *testing.T) {
 func TestAProcessThatDoesNotAnswerHoldsAllAtTheFirstStep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := newMachines(t)
-		m.silent = 3
+		m.silent, m.down = 3, true
 		var all errgroup.Group
 		all.Go(func() error { return m.rotate(1) })
 		all.Go(func() error { return m.rotate(2) })
-		require.ErrorContains(t, all.Wait(), "no answer of p3")
+		require.ErrorContains(t, all.Wait(), "no connection to p3: start or remove")
 		file, err := read(m.path(1))
 		require.NoError(t, err)
 		require.Equal(t, m.old.Signs, file.Signs)
+	})
+}
+
+func TestLateAnswersEndARotation(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := newMachines(t)
+		m.silent, m.delay = 3, 5*time.Second
+		var all errgroup.Group
+		for p := range process.ID(3) {
+			all.Go(func() error { return m.rotate(p + 1) })
+		}
+		require.NoError(t, all.Wait())
+	})
+}
+
+func TestNobodyIsToldToRemoveAConnectedProcess(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := newMachines(t)
+		m.silent, m.delay = 3, time.Hour
+		err := m.rotate(1)
+		require.ErrorContains(t, err, "connected, but no answer yet of p3")
+		require.NotContains(t, err.Error(), "remove")
 	})
 }
 
@@ -139,7 +168,7 @@ func TestAFileThatTheProcessDoesNotUseIsRefused(t *testing.T) {
 	m := newMachines(t)
 	other := filepath.Join(m.dir, "other")
 	require.NoError(t, os.WriteFile(other, []byte(newSecret(t).text), 0o600))
-	ask := func(context.Context) (clientcmd.Trusts, error) { return m.look(1) }
+	ask := func(context.Context, time.Duration) (clientcmd.Trusts, error) { return m.look(1, 0) }
 	err := rotation{path: other, next: m.next, ask: ask}.run(t.Context())
 	require.ErrorAs(t, err, new(*cli.UsageError))
 	require.ErrorContains(t, err, "with which p1 signs")
