@@ -203,13 +203,13 @@ func (p *Part) onClock(q *peer, m Clock) {
 }
 
 // settleClocks ends the wait once a majority of the members has shown a clock, or all have answered. Two
-// clocks that differ do not tell which is wrong, so they need a third. The others may be down while the
-// cluster works, so the wait also has a limit.
+// clocks that differ do not tell which is wrong, so they need a third, unless that is known to be down. The
+// others may be down while the cluster works, so the wait also has a limit.
 func (p *Part) settleClocks() {
 	c := &p.clocks
 	if !c.settled {
 		own, _ := p.readClock() // A jump before now needs no further comparison.
-		members, answered := p.members(), 0
+		members, answered, down := p.members(), 0, 0
 		var lows, highs []time.Duration
 		for _, id := range members {
 			switch q := p.peer(id); {
@@ -220,11 +220,14 @@ func (p *Part) settleClocks() {
 					low, high := q.clock.at(p.elapsed())
 					lows, highs = append(lows, low), append(highs, high)
 				}
+			case q != nil && q.up == 0 && c.since > 0: // At a start, nobody is known to be up.
+				down++
 			}
 		}
 		tie := len(lows) == 2 && slices.Max(lows) > slices.Min(highs)+clockTolerance
-		c.settled = len(lows) >= process.Majority(len(members)) && !tie || answered == max(len(members), 1) ||
-			c.waited >= clockIntervals
+		awaitsThird := tie && answered+down < len(members)
+		c.settled = len(lows) >= process.Majority(len(members)) && !awaitsThird ||
+			answered == max(len(members), 1) || c.waited >= clockIntervals
 	}
 	c.compared()
 }
