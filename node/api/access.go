@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"net/http"
@@ -37,6 +38,9 @@ type Access struct {
 	// Hosts are the public DNS names under which a server without credentials answers. With TrustedNetwork
 	// and no Hosts, it answers under all.
 	Hosts []string
+	// Rewind lets clients set back the agreed time of a state machine, by POST /v1/rewind. It is the method
+	// RewindTime of the replica, or nil for a server without that route.
+	Rewind func(ctx context.Context) (time.Duration, error)
 }
 
 func accessOf(c node.Config) Access {

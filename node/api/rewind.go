@@ -14,16 +14,15 @@ type rewinder interface {
 	RewindTime(ctx context.Context) (time.Duration, error)
 }
 
-// rewindRoutes has the route that sets the agreed time back, if the replica has that method.
-func rewindRoutes(replica Replica) []route {
-	r, ok := replica.(rewinder)
-	if !ok {
+// rewindRoutes has the route that sets the agreed time back, if the server offers that.
+func (a Access) rewindRoutes() []route {
+	if a.Rewind == nil {
 		return nil
 	}
 	serve := func(w http.ResponseWriter, q *http.Request) {
 		ctx, cancel := context.WithTimeout(q.Context(), rewindTime)
 		defer cancel()
-		by, err := r.RewindTime(ctx)
+		by, err := a.Rewind(ctx)
 		if err != nil {
 			answerError(w, err)
 			return
