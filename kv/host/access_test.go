@@ -112,6 +112,21 @@ func TestThePortForMetricsShowsTheTextOfAWarningOnlyForThePassword(t *testing.T)
 	}
 }
 
+func TestThePortForMetricsSetsTheTimeBackForThePassword(t *testing.T) {
+	p, err := host.Open(host.Config{
+		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "fatal",
+		Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0",
+		Engine: host.OrderedEngine, RequirePass: "pass word",
+	})
+	require.NoError(t, err)
+	defer func() { require.NoError(t, p.Close()) }()
+	url := "http://" + p.Metrics().String() + "/v1/rewind"
+	code, _ := fetch(t, http.MethodPost, url, "another")
+	require.Equal(t, http.StatusUnauthorized, code)
+	_, text := fetch(t, http.MethodPost, url, "pass word")
+	require.JSONEq(t, `{"seconds": 0}`, text)
+}
+
 func fetch(t *testing.T, method, url, token string) (code int, text string) {
 	t.Helper()
 	level := strings.NewReader(`{"level":"fatal"}`)

@@ -22,6 +22,9 @@ func (p *Process) serveMetrics(c Config, expiry *kv.Expiry) error {
 		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
 		HideReasons: c.onlyCertificates(), TrustedNetwork: c.trustsClients(), Hosts: c.APIHosts,
 	}
+	if e, is := p.engine.Engine.(*ordered.Engine); is {
+		access.Rewind = e.RewindTime
+	}
 	if c.Metrics == "" {
 		api.NewMonitor(m, access) // It also makes the status for PAXON.STATUS, and for the peers.
 		return nil

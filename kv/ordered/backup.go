@@ -55,7 +55,7 @@ type strict struct {
 
 func (s *strict) Apply(c machine.Command) []byte {
 	result := s.State.Apply(c)
-	if _, err := items.Applied(result); err != nil && !errors.Is(err, items.ErrConflict) {
+	if _, err := items.Applied(result); errors.Is(err, items.ErrInvalid) {
 		s.foreign = true
 	}
 	return result

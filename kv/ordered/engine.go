@@ -3,6 +3,7 @@ package ordered
 import (
 	"context"
 	"sync/atomic"
+	"time"
 
 	"paxon/kv"
 	"paxon/kv/ordered/internal/items"
@@ -33,7 +34,7 @@ func Open(config machine.Config) (*Engine, error) {
 	}
 	options := config.Node.EffectiveOptions()
 	config.Node.Options = &options
-	config.NoClock = config.Clock == nil // Lifetimes count down on monotonic clocks.
+	config.Version = max(config.Version, timedVersion)
 	e := &Engine{}
 	e.writer.init(options.Omega.Timeout)
 	e.state = &items.State{Changed: e.changed, Contested: e.writer.contested}
@@ -63,6 +64,11 @@ func (e *Engine) Node() *node.Node { return e.replica.Node() }
 
 // Status returns the state of the replica.
 func (e *Engine) Status(ctx context.Context) (machine.Status, error) { return e.replica.Status(ctx) }
+
+// RewindTime sets back an agreed time that is ahead: see machine.Replica.RewindTime. No lifetime changes.
+func (e *Engine) RewindTime(ctx context.Context) (time.Duration, error) {
+	return e.replica.RewindTime(ctx)
+}
 
 // Monitor returns a new observer of the process, for metrics and probes.
 func (e *Engine) Monitor() *metrics.Monitor { return e.replica.Monitor() }

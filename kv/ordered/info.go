@@ -32,7 +32,7 @@ func (e *Engine) Info() []kv.Section {
 		field("leader", n.Leader), field("connected", connected), field("healthy", n.Healthy),
 		field("next_instance", uint64(m.Next)), field("applied_instance", uint64(m.Applied)),
 		field("needs_image", m.NeedsImage), field("item_bytes", e.state.Bytes()),
-		field("retries", e.Retries()),
+		field("retries", e.Retries()), field("machine_version", m.Version),
 	}}, {Name: "Persistence", Fields: []kv.Field{
 		field("forces", n.Storage.Forces), field("first_instance", uint64(m.First)),
 		field("image_instance", uint64(m.Image)), field("image_bytes", m.ImageSize),

@@ -22,6 +22,7 @@ type writer struct {
 	wake    chan struct{} // Has a token if the inbox may have something.
 	stopped chan struct{}
 	command []byte
+	clock   clock
 
 	serving atomic.Bool // The replica has caught up. Contests in the history before that are over.
 	retries atomic.Uint64
@@ -160,7 +161,10 @@ func (w *writer) take(empty inbox, now time.Time) inbox {
 		w.queue.Saw(c, now)
 	}
 	for _, g := range in.ended {
-		w.queue.Release(g)
+		if g.Late {
+			w.clock = clock{} // The agreed time may have jumped.
+		}
+		w.queue.Release(g, now)
 	}
 	for _, r := range in.requests {
 		w.queue.Add(r)
@@ -176,12 +180,16 @@ func (w *writer) send(replica *machine.Replica[*items.State], groups []*queue.Gr
 	if len(groups) == 0 {
 		return
 	}
+	w.clock.read(replica.Status)
 	replica.View(func(s *items.State) {
 		for _, g := range groups {
 			g.Load(s)
 		}
 	})
 	for _, g := range groups {
+		if w.clock.timed {
+			g.Limit(w.clock.at, w.clock.agreed)
+		}
 		w.command = g.Evaluate(w.command[:0], min(replica.CommandLimit(), items.MaxBytes))
 		done := func(result machine.Result, err error) { w.ended(g, result, err) }
 		if err := replica.Submit(context.Background(), w.command, done); err != nil {

@@ -100,7 +100,7 @@ func (p *process) apply() {
 		return
 	}
 	c.group.End(result, at, nil)
-	p.queue.Release(c.group)
+	p.queue.Release(c.group, p.now)
 	var ended []caller
 	p.callers = slices.DeleteFunc(p.callers, func(c caller) bool {
 		select {

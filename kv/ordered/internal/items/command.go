@@ -9,12 +9,12 @@ import (
 
 // The bytes of a command. Numbers are unsigned varints, and a string is its length and its bytes:
 //
-//	command   commandFormat, rank, versions, entries
+//	command   plainFormat, rank, versions, entries; or timedFormat, deadline, rank, versions, entries
 //	entry     flags, key, [version if checked], [number if it writes], [value if put or patch]
 //	patch     as the value: head (a string), front, back, middle (a string)
 //
 // A patch makes a value of the old one: head + old[len(head):front] + middle + old[len(old)-back:].
-const commandFormat = 1
+const plainFormat, timedFormat = 1, 2
 
 // The flags of an entry: checked, and at most one of the others.
 const (
@@ -28,7 +28,7 @@ const (
 	// MaxBytes bounds a key and a value.
 	MaxBytes = 32 << 20
 	// HeadBytes bounds the bytes of a command without its entries.
-	HeadBytes = 1 + 2*binary.MaxVarintLen64
+	HeadBytes = 1 + 3*binary.MaxVarintLen64
 	// EntryBytes bounds the bytes of an entry without its key and value.
 	EntryBytes = 32
 
@@ -43,11 +43,18 @@ type Command struct {
 	Rank uint64
 	// Versions is how many changes the command stands for. Each takes a version.
 	Versions uint64
+	// Deadline is the agreed time from which the command is refused, in microseconds since 1970. 0 is never.
+	Deadline int64
 }
 
 // Append appends the head. The entries follow it, at most one for each key.
 func (c Command) Append(b []byte) []byte {
-	return binary.AppendUvarint(binary.AppendUvarint(append(b, commandFormat), c.Rank), c.Versions)
+	if c.Deadline == 0 {
+		b = append(b, plainFormat)
+	} else {
+		b = binary.AppendUvarint(append(b, timedFormat), uint64(c.Deadline))
+	}
+	return binary.AppendUvarint(binary.AppendUvarint(b, c.Rank), c.Versions)
 }
 
 // Entry is what a command does with one key.
@@ -153,10 +160,14 @@ func (e *entry) cell(base uint64) cell {
 // decode reads a command, and appends its entries. For any other bytes, ok is false.
 func decode(b []byte, entries []entry) (c Command, _ []entry, ok bool) {
 	r := reader{rest: b}
-	if r.number(0x7f) != commandFormat {
+	switch r.number(0x7f) {
+	case plainFormat:
+	case timedFormat:
+		c.Deadline = int64(r.number(1<<63 - 1))
+	default:
 		return c, entries, false
 	}
-	c = Command{Rank: r.number(1<<64 - 1), Versions: r.number(maxVersions)}
+	c.Rank, c.Versions = r.number(1<<64-1), r.number(maxVersions)
 	for len(r.rest) > 0 {
 		e := entry{flags: byte(r.number(0x7f)), key: r.bytes()}
 		if e.flags&checked != 0 {

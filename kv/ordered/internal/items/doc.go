@@ -5,7 +5,7 @@
 //	Indications  State.Changed, State.Contested
 //
 // A command names the versions that its process has read, and the items to write. It is applied if all these
-// versions are current, and otherwise changes nothing.
+// versions are current, and the agreed time has not reached its deadline. Otherwise it changes nothing.
 //
 // Commands and images are stored, so each begins with the number of its format.
 package items

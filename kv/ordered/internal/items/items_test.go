@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -166,6 +167,23 @@ func TestFormat1(t *testing.T) {
 		assert.Equal(t, want, s.Get(key), key)
 	}
 	require.ErrorContains(t, s.Restore(bytes.NewReader([]byte(imageMagic+"\x02"))), "format 2, expected 1")
+}
+
+// TestFormat2 applies a command with a deadline, as it was first written.
+func TestFormat2(t *testing.T) {
+	const written = "\x02\x80\x80\xf9\xc0\xc1\xc4\x82\x03\x00\x01\x02\x01k\x01\x01v"
+	deadline := time.Unix(1_700_000_000, 0)
+	entry := Entry{Key: "k", Number: 1, After: value("v")}
+	head := Command{Versions: 1, Deadline: deadline.UnixMicro()}.Append(nil)
+	require.Equal(t, written, string(entry.Append(head)))
+
+	s := &State{}
+	_, err := Applied(s.Apply(state.Command{Bytes: []byte(written), Time: deadline}))
+	require.ErrorIs(t, err, ErrLate)
+	require.Zero(t, s.Get("k"))
+	_, err = Applied(s.Apply(state.Command{Bytes: []byte(written), Time: deadline.Add(-time.Microsecond)}))
+	require.NoError(t, err)
+	require.Equal(t, kv.Item{Exists: true, Version: 1, Value: []byte("v")}, s.Get("k"))
 }
 
 func fixture(tb testing.TB, kind string) []byte {

@@ -48,13 +48,18 @@ func RankOf(at tob.Position) uint64 { return uint64(at.Instance)<<20 | uint64(mi
 const (
 	applied  = 'a'
 	rejected = 'r'
+	late     = 'l'
 	invalid  = 'i'
 )
 
 // ErrConflict says that a key had another version than a command expected.
 var ErrConflict = errors.New("another process has changed a key first")
 
-var errInvalid = errors.New("the replicas cannot read the command: expected the same format at all of them")
+// ErrLate says that the agreed time had reached the deadline of a command.
+var ErrLate = errors.New("the command has come after its deadline")
+
+// ErrInvalid says that a command is of another format, or of another machine.
+var ErrInvalid = errors.New("the replicas cannot read the command: expected the same format at all of them")
 
 // Applied reads a result of Apply. Change number n of the command has the version base + n.
 func Applied(result []byte) (base uint64, err error) {
@@ -63,8 +68,10 @@ func Applied(result []byte) (base uint64, err error) {
 		return binary.BigEndian.Uint64(result[1:]), nil
 	case len(result) == 1 && result[0] == rejected:
 		return 0, ErrConflict
+	case len(result) == 1 && result[0] == late:
+		return 0, ErrLate
 	}
-	return 0, errInvalid
+	return 0, ErrInvalid
 }
 
 // Apply implements machine.Machine.
@@ -74,6 +81,9 @@ func (s *State) Apply(c state.Command) []byte {
 	defer clear(entries) // They would keep the memory of the batch.
 	if !ok {
 		return []byte{invalid}
+	}
+	if command.Deadline != 0 && command.Deadline <= c.Time.UnixMicro() {
+		return []byte{late}
 	}
 	verdict := s.check(entries)
 	if s.Contested != nil && (verdict == rejected || command.Rank != 0) {

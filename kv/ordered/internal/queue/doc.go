@@ -2,7 +2,7 @@
 // clock, so package orderedtest runs it from a seed.
 //
 //	Uses         items
-//	Requests     Queue.Add, Saw, Ready, Release; Group.Load, Evaluate, End
+//	Requests     Queue.Add, Saw, Ready, Release; Group.Load, Limit, Evaluate, End
 //	Indications  Request.Done
 //
 // A process has at most one command in flight for each key. Requests that wait for the same keys form a

@@ -3,6 +3,7 @@ package queue
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"paxon/kv"
 	"paxon/kv/ordered/internal/items"
@@ -12,12 +13,16 @@ import (
 // provisional marks the version of an item that no replica has yet. The other bits are its change's number.
 const provisional = 1 << 63
 
-// Group is requests with common keys, which become one command. Its life is Load, Evaluate, End, and then
-// Queue.Release. End may run concurrently with the methods of the queue.
+// Group is requests with common keys, which become one command. Its life is Load, Limit, Evaluate, End, and
+// then Queue.Release. End may run concurrently with the methods of the queue.
 type Group struct {
+	// Late says after End that the replicas have refused the command for its deadline.
+	Late bool
+
 	requests []*Request
 	slots    []*slot
-	closed   bool // Ready has returned it.
+	closed   bool      // Ready has returned it.
+	made     time.Time // When Ready has returned it.
 	command  items.Command
 	bytes    int // A bound of the command's size, and of the values that outcomes hold.
 }
@@ -68,7 +73,7 @@ func (g *Group) Evaluate(b []byte, limit int) []byte {
 	}
 	b = g.command.Append(b)
 	for _, s := range g.slots {
-		if s.Checked {
+		if s.Checked || s.Number > 0 {
 			b = s.Append(b)
 		}
 	}
@@ -108,7 +113,7 @@ func (g *Group) run(step kv.Step, slots []*slot, o *kv.Outcome, limit int) bool 
 	}
 	g.bytes += size
 	for i, s := range slots {
-		s.Checked = true // Also for a blind step, which could otherwise arrive late and undo later changes.
+		s.Checked = s.Checked || !step.Blind && s.Number == 0
 		if i < len(next) && !before[i].Same(next[i]) {
 			g.write(s, next[i])
 		}
@@ -129,15 +134,16 @@ func (g *Group) write(s *slot, next kv.Item) {
 }
 
 // End takes the result of the command and its position, or the error why there is none. It ends the requests
-// that are complete or have failed, and reports whether the command will be retried.
+// that are complete or have failed, and reports whether the command will be retried after a conflict.
 func (g *Group) End(result []byte, at tob.Position, err error) (retried bool) {
 	var base uint64
 	if err == nil {
 		base, err = items.Applied(result)
 	}
-	retried = errors.Is(err, items.ErrConflict)
+	retried, g.Late = errors.Is(err, items.ErrConflict), errors.Is(err, items.ErrLate)
 	for _, r := range g.requests {
 		switch {
+		case g.Late: // The request is sent again, if its own deadline allows.
 		case retried && g.command.Rank != 0:
 			r.rank = g.command.Rank
 		case retried:

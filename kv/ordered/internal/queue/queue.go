@@ -35,6 +35,7 @@ func (r *Request) End(err error) {
 // Queue holds the requests of one process. Its methods must not be called concurrently.
 type Queue struct {
 	patience time.Duration
+	pace     pace
 
 	slots   map[string]*slot // The keys of groups, until these are released.
 	claims  map[string]claim
@@ -86,7 +87,8 @@ func (q *Queue) Saw(c items.Contest, now time.Time) {
 func (q *Queue) Lapse() time.Time { return q.lapse }
 
 // Release frees the keys of a group that has ended, and queues the steps that it has left.
-func (q *Queue) Release(g *Group) {
+func (q *Queue) Release(g *Group, now time.Time) {
+	q.pace.note(g.made, now)
 	for _, s := range g.slots {
 		delete(q.slots, s.Key)
 	}
@@ -130,7 +132,8 @@ func (q *Queue) Ready(now time.Time) []*Group {
 	q.waiting, q.seen = stay, len(stay)
 	q.ready = slices.DeleteFunc(q.ready, func(g *Group) bool { return len(g.requests) == 0 })
 	for _, g := range q.ready {
-		g.closed = true
+		g.closed, g.made = true, now
+		g.shed(now.Add(q.pace.expected()))
 	}
 	return q.ready
 }
