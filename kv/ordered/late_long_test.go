@@ -92,7 +92,7 @@ func (s *site) changeOrCorrect(r *rand.Rand, key string) (corrected bool) {
 func TestAPopularKeyBehindASlowUplink(t *testing.T) {
 	const before, counted = 500, 500
 	for uplink, least := range map[time.Duration]int64{
-		75 * time.Millisecond: counted, 700 * time.Millisecond: counted, time.Second: counted * 6 / 10,
+		75 * time.Millisecond: counted, 700 * time.Millisecond: counted, time.Second: counted * 55 / 100,
 	} {
 		play(t, "wan", func(s *site) {
 			s.Delay(s.far, s.leader, uplink)

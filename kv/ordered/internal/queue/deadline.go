@@ -46,5 +46,5 @@ func (p *pace) note(made, ended time.Time) {
 	}
 }
 
-// expected is how long the next command will take, with a margin.
-func (p *pace) expected() time.Duration { return min(p.first, p.second) * 9 / 8 }
+// expected is how long the next command will take. The margin is small, because each caller within it fails.
+func (p *pace) expected() time.Duration { return min(p.first, p.second) * 33 / 32 }
