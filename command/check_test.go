@@ -18,14 +18,14 @@ func TestCheck(t *testing.T) {
 	data := filepath.Join(dir, "data")
 	common := "cluster: demo\nprocess: 1\npeers: {1: 127.0.0.1:7101}\ndir: " + data + "\n"
 	for _, test := range []struct {
-		command        []string
-		address, other string
+		command              []string
+		address, more, other string
 	}{
-		{[]string{"node"}, "api: 127.0.0.1:7201\n", "redis"},
-		{[]string{"kv", "node"}, "redis: 127.0.0.1:6379\n", "api"},
+		{[]string{"node"}, "api: 127.0.0.1:7201\n", "", "redis"},
+		{[]string{"kv", "node"}, "redis: 127.0.0.1:6379\n", "engine: ordered\n", "api"},
 	} {
 		args := slices.Concat(test.command, []string{"--check", "--config", path})
-		require.NoError(t, os.WriteFile(path, []byte(common+test.address), 0o600))
+		require.NoError(t, os.WriteFile(path, []byte(common+test.address+test.more), 0o600))
 		r := paxon(t, "", args...)
 		require.Zero(t, r.status, r.stderr)
 		require.Contains(t, r.stdout, "paxon.yaml is valid.\n")
@@ -63,7 +63,9 @@ func TestCheckNamesAllMistakes(t *testing.T) {
 		"api: 10.0.0.1:7201\nonLeader: [/missing]\napiTLS: {cert: no.pem, key: no.key}\n": {
 			": tls: ", ":5: api: ", ":7: apiTLS: ", ":6: onLeader: ",
 		},
-		"redis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n": {": tls: ", ":5: redis: ", ":6: metrics: "},
+		"redis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n": {
+			": tls: ", ":5: redis: ", ":6: metrics: ", ": engine: missing",
+		},
 		// What follows a mistake in a secret may be the rest of it.
 		"redis: 127.0.0.1:6379\nrequirepass:\nhunter: two\n": {":6: requirepass: "},
 		"redis: 127.0.0.1:6379\nrequirepas:\nhunter: two\n":  {":6: requirepas: "},
@@ -82,7 +84,8 @@ func TestEachStepOfACheckNamesAllItsMistakes(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "paxon.yaml")
 	common := "cluster: demo\npeers: {1: 127.0.0.1:7101}\ndir: DIR\n"
 	dirs := map[string]string{"directory and disks": filepath.Dir(path)} // It has a foreign file.
-	const api, redis = "process: 1\napi: 127.0.0.1:7201\n", "process: 1\nredis: 127.0.0.1:6379\n"
+	const api, store = "process: 1\napi: 127.0.0.1:7201\n", "process: 1\nengine: ordered\n"
+	const redis = store + "redis: 127.0.0.1:6379\n"
 	keyAtLine := regexp.MustCompile(`paxon\.yaml:\d+: (\w+)`)
 	const files = "TLS: {cert: no.pem, key: no.key}\n"
 	for name, test := range map[string]struct{ command, keys, mistakes string }{
@@ -94,7 +97,7 @@ func TestEachStepOfACheckNamesAllItsMistakes(t *testing.T) {
 		"directory and disks": {"check", api + "variant: summer\ndisks: [none]\n", "dir disks"},
 		"keys by the flag":    {"node --check", api + "one: 1\ntwo: 2\n", "one two"},
 		"open ports by the flag": {
-			"kv node --check", "process: 1\nredis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n", "redis metrics",
+			"kv node --check", store + "redis: 10.0.0.1:6379\nmetrics: 10.0.0.1:9101\n", "redis metrics",
 		},
 		"nothing after a swallowed secret": {
 			"check", redis + "commandTimeout: 1s requirepass\nhunter: two\n", "commandTimeout",

@@ -14,6 +14,7 @@ func single(t *testing.T, command string, more ...string) (environment []string,
 	address, started := "PAXON_API", "listening"
 	if command == "kv node" {
 		address, started = "PAXON_REDIS", "serving"
+		more = append([]string{"PAXON_ENGINE=registers"}, more...) // A later value wins.
 	}
 	return append([]string{
 		"PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_DIR=" + t.TempDir(), "PAXON_PEERS=1=127.0.0.1:0",

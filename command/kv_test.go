@@ -60,6 +60,9 @@ func startKV(t *testing.T, all int, more ...string) *kvProcesses {
 			text += fmt.Sprintf("  %d: %s\n", id, p.links[id-1])
 		}
 		text += strings.Join(more, "\n")
+		if id <= members && !strings.Contains(text, "\nengine: ") { // A newcomer needs none.
+			text += "\nengine: registers\n"
+		}
 		require.NoError(t, os.WriteFile(p.config(id), []byte(text), 0o600))
 	}
 	for id := 1; id <= members; id++ {

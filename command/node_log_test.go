@@ -57,6 +57,9 @@ func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
 			"PAXON_PEERS=1=elsewhere.invalid:7101", "PAXON_LISTEN=127.0.0.1:0", server[0] + "=127.0.0.1:0",
 			"PAXON_LOG_FORMAT=json", "PAXON_COLOUR=red",
 		}
+		if command == "kv node" {
+			environment = append(environment, "PAXON_ENGINE=registers")
+		}
 		p := startLogging(t, environment, strings.Fields(command)...)
 		assert.Equal(t, "PAXON_COLOUR", p.until(t, "unknown variables are ignored")["variables"])
 		p.until(t, server[1])

@@ -54,7 +54,7 @@ func TestAProcessServesAndStopsWithBrokenPipes(t *testing.T) {
 				"PAXON_PEERS=1=127.0.0.1:7101", "PAXON_LISTEN=127.0.0.1:0", key + free[0],
 			}
 			if len(args) > 1 {
-				c.Env = append(c.Env, "PAXON_REDIS=127.0.0.1:0")
+				c.Env = append(c.Env, "PAXON_REDIS=127.0.0.1:0", "PAXON_ENGINE=registers")
 			}
 			pipe := brokenPipe(t, closed)
 			c.Stdout, c.Stderr = pipe, pipe

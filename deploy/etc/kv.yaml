@@ -35,7 +35,7 @@ redis: 127.0.0.1:6379
 #metrics: 127.0.0.1:7211
 
 # The same at all processes, and only a restore changes it. With ordered, commands on several keys are atomic.
-# The engine registers has no leader, and refuses such commands. A file without this key has registers.
+# The engine registers has no leader, and refuses such commands. A new store must name its engine.
 engine: ordered
 
 # true for a process that "paxon kv members add" adds to a cluster.

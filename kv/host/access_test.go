@@ -94,7 +94,7 @@ func TestThePortForMetricsShowsTheTextOfAWarningOnlyForThePassword(t *testing.T)
 			p, err := host.Open(host.Config{
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "fatal",
 				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0",
-				RedisTLS: files, RequirePass: k.password,
+				RedisTLS: files, RequirePass: k.password, Engine: host.DefaultEngine,
 			})
 			require.NoError(t, err)
 			defer func() { require.NoError(t, p.Close()) }()

@@ -148,7 +148,7 @@ func salvageItems(ctx context.Context, s *node.Survivor, see seeing) error {
 }
 
 // Restore prepares the empty directory of a process for a new cluster with the items of a backup. The engine
-// may be another than before. The rules and the errors are those of node.Restore.
+// must be named, and may be another than before. The rules and the errors are those of node.Restore.
 func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error) {
 	if err := cmp.Or(node.CheckFounder(c.Join), c.Check()); err != nil {
 		return backup.Summary{}, err
@@ -156,6 +156,9 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 	return backup.Read(ctx, r, func(b *backup.Reader) error {
 		if err := b.Header().Admit(backup.Store, c.Cluster); err != nil {
 			return err
+		}
+		if c.Engine == "" {
+			return missingEngine(fmt.Sprintf("missing, for a backup of the engine %.40q", b.Header().Variant))
 		}
 		if recovery, ok := recoveryOf(c.Engine); ok {
 			return commuting.Restore(c.broadcast(), recovery, b.Items())

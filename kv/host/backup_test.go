@@ -127,7 +127,7 @@ func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
 }
 
 func TestOneTransferOfABackupAtATime(t *testing.T) {
-	_, client := serve(t, founders(t, "old", "", 1)[0])
+	_, client := serve(t, founders(t, "old", host.DefaultEngine, 1)[0])
 	require.NoError(t, client.Do("SET", "large", strings.Repeat("v", 3<<20)).Err())
 	ask := func(args ...any) ([]string, error) {
 		return client.Do(append([]any{"PAXON.BACKUP"}, args...)...).Texts()

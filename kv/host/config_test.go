@@ -1,6 +1,7 @@
 package host_test
 
 import (
+	"bytes"
 	"io"
 	"os"
 	"path/filepath"
@@ -96,7 +97,7 @@ func TestListen(t *testing.T) {
 	log.SetOutput(io.Discard)
 	p, err := host.Open(host.Config{
 		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "192.0.2.1:7101"}, Listen: "127.0.0.1:0",
-		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Logger: log,
+		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Logger: log, Engine: host.DefaultEngine,
 	})
 	require.NoError(t, err)
 	require.NoError(t, p.Close())
@@ -118,4 +119,38 @@ func TestCheckDirectoryKnowsTheEngine(t *testing.T) {
 		}
 		require.NoError(t, p.Close())
 	}
+}
+
+func TestOnlyANewFounderMustNameItsEngine(t *testing.T) {
+	c := host.Config{
+		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
+		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error",
+	}
+	const advice = "expected ordered for an application that was written for Redis, because"
+	require.NoError(t, c.Check(), "the keys alone do not show that the directory is new")
+	require.ErrorContains(t, c.CheckDirectory(), advice)
+	_, err := host.Open(c)
+	require.ErrorContains(t, err, advice)
+	require.NoDirExists(t, c.Dir)
+
+	newcomer := c
+	newcomer.Join, newcomer.Peers = true, map[process.ID]string{1: "127.0.0.1:1", 2: "127.0.0.1:2"}
+	require.NoError(t, newcomer.CheckDirectory())
+
+	named := c
+	named.Engine = host.DefaultEngine
+	p, err := host.Open(named)
+	require.NoError(t, err)
+	var file bytes.Buffer
+	summary, err := p.Backup(t.Context(), &file)
+	require.NoError(t, err)
+	require.NoError(t, p.Close())
+
+	p, err = host.Open(c)
+	require.NoError(t, err, "a used directory needs no engine")
+	require.NoError(t, p.Close())
+
+	c.Cluster, c.Dir = summary.Name(c.Cluster), t.TempDir()
+	_, err = host.Restore(t.Context(), c, &file)
+	require.ErrorContains(t, err, `engine: missing, for a backup of the engine "registers": `+advice)
 }

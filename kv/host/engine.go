@@ -14,12 +14,14 @@ import (
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/metrics"
+	"paxon/node/storage"
 	"paxon/seasons/generalized"
 )
 
 // Some values of Config.Engine.
 const (
-	// DefaultEngine has a register of CASPaxos for each key. It is the engine of a Config that names none.
+	// DefaultEngine has a register of CASPaxos for each key. It is the engine of a Config that names none,
+	// which only a used directory and a process with Join may have.
 	DefaultEngine = "registers"
 	// OrderedEngine is a replicated state machine, with transactions over several keys.
 	OrderedEngine = "ordered"
@@ -56,6 +58,33 @@ func CheckEngine(name string) error {
 		Key: "engine", Came: came,
 		Expected: "registers, ordered, generalized, generalized=centered or generalized=unique",
 	}
+}
+
+// missingEngine is the mistake of a new founder that names no engine. No default would be right: the choice
+// is final, and a file without the key means DefaultEngine wherever such a store runs already.
+func missingEngine(came string) error {
+	return &node.ConfigError{
+		Key: "engine", Came: came,
+		Expected: "ordered for an application that was written for Redis, because only that engine has " +
+			"commands on several keys, and backups of one moment; or registers if no crash may pause the " +
+			"store, because that engine has no leader",
+	}
+}
+
+// checkEngineNamed refuses a founder on a new directory that names no engine.
+func (c Config) checkEngineNamed() error {
+	if c.Engine != "" || c.Join {
+		return nil
+	}
+	used, err := storage.Prepared(c.Dir, storage.Options{})
+	if used || err != nil {
+		return node.AtKey("dir", err)
+	}
+	if err := c.registers().CheckDirectory(); err != nil {
+		return err // Such as a volume that is not mounted, which explains why the directory looks new.
+	}
+	return missingEngine("missing, and " + c.Dir + " is new (if this process has run before, correct " +
+		"dir or the mount instead)")
 }
 
 // checkEngine checks the keys that the engine takes.

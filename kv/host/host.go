@@ -62,6 +62,9 @@ func Open(config Config) (_ *Process, err error) {
 	if err := config.CheckExposure(); err != nil {
 		return nil, err
 	}
+	if err := config.checkEngineNamed(); err != nil {
+		return nil, err
+	}
 	if config.Logger == nil {
 		log, err := node.NewLogger(config.Log, config.LogFormat)
 		if err != nil {

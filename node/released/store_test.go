@@ -150,6 +150,7 @@ func restore(t *testing.T, path string) *redistest.Client {
 	config := host.Config{
 		Cluster: summary.Name("released"), Process: 1, Dir: t.TempDir(), Redis: "127.0.0.1:0",
 		Peers: map[process.ID]string{1: "127.0.0.1:0"}, CommandTimeout: patience, Logger: quiet(),
+		Engine: host.DefaultEngine,
 	}
 	_, err = host.Restore(t.Context(), config, bytes.NewReader(whole))
 	require.NoError(t, err)

@@ -148,6 +148,7 @@ func TestAStoreWithAPassword(t *testing.T) {
 	config := host.Config{
 		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
 		Redis: "127.0.0.1:0", RequirePass: "secret", Log: "error", CommandTimeout: time.Minute,
+		Engine: host.DefaultEngine,
 	}
 	p, err := host.Open(config)
 	require.NoError(t, err)
@@ -165,6 +166,7 @@ func TestAStoreWithAPassword(t *testing.T) {
 
 	var out bytes.Buffer
 	from := environment(s.Name("shop"), t.TempDir(), "PAXON_REDIS=127.0.0.1:0")
+	from.Environment = append(from.Environment, "PAXON_ENGINE=registers")
 	streams := Streams{In: bytes.NewReader(file), Out: &out}
 	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, streams))
 	require.Contains(t, out.String(), "1 item of the backup "+s.ID)

@@ -85,6 +85,9 @@ func changesFor(h backup.Header, cluster string, of keys) string {
 		return ""
 	}
 	change("peers", "check that it lists just the new founders, with the number under the key process")
+	if h.Kind == backup.Store && !of.Given("engine") {
+		change("engine", fmt.Sprintf("add this key; the old store had %.40q", h.Variant))
+	}
 	if renamed && of.Given("tls: cert") {
 		change("tls: cert", "name a certificate for the new name of the cluster")
 	}

@@ -53,6 +53,7 @@ func TestTheRestoreOfAStoreNamesTheLinesToChange(t *testing.T) {
 	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, pipe, streams)
 
 	require.ErrorContains(t, err, config+":1: cluster: change to "+summary.Name("shop"))
+	require.ErrorContains(t, err, config+`: engine: add this key; the old store had "ordered"`)
 	require.ErrorContains(t, err, config+":5: tls: cert: name a certificate for the new name")
 }
 

@@ -166,7 +166,8 @@ func (c Cluster) prepare(notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	g := catalog.GradeIn(catalog.EngineGrades(), cmp.Or(d.Engine, host.DefaultEngine))
+	engine := cmp.Or(d.Engine, host.DefaultEngine)
+	g := catalog.GradeIn(catalog.EngineGrades(), engine)
 	if g.Grade != catalog.Production {
 		cli.Say(notes, "%s: the engine %v (docs/grades.md)\n", c.Program, g)
 	}
@@ -177,7 +178,7 @@ func (c Cluster) prepare(notes io.Writer) error {
 	for id := 1; id <= c.Processes; id++ {
 		config := launch.Config{
 			Cluster: "kv", Process: id, Redis: c.address(id), Fsync: new(!c.NoFsync), Peers: peers,
-			Engine: d.Engine, SplitCommands: c.SplitCommands, RequirepassFile: c.PasswordFile,
+			Engine: engine, SplitCommands: c.SplitCommands, RequirepassFile: c.PasswordFile,
 		}
 		if err := config.Write(c.Dir); err != nil {
 			return err

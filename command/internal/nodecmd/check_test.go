@@ -48,7 +48,7 @@ func TestCheckTellsTheKind(t *testing.T) {
 	assert.Contains(t, out, `process 1 of the cluster "c", for "paxon node"`)
 
 	out, err = check(t, Check{Environment: []string{"PAXON_REDIS=127.0.0.1:2", "PAXON_REQUIREPASS=hunter2"}},
-		three+"process: 2")
+		three+"process: 2\nengine: ordered")
 	require.NoError(t, err)
 	assert.Contains(t, out, `for "paxon kv node"`)
 	assert.Contains(t, out, "requirepass: (hidden)  # from PAXON_REQUIREPASS\n")
@@ -168,7 +168,7 @@ func TestCheckWarnsOfANameThatIsLoopback(t *testing.T) {
 		cases[fmt.Sprintf("peers: {1: localhost:1, 2: %q}", peer)] = false
 	}
 	for keys, warns := range cases {
-		for _, kind := range []string{"api", "redis"} {
+		for _, kind := range []string{"api", "engine: ordered\nredis"} {
 			const common = ": localhost:9\ncluster: c\ndir: d\nprocess: 1\ntrustedNetwork: [links]\n"
 			out, err := check(t, Check{}, kind+common+keys)
 			require.NoError(t, err)

@@ -18,7 +18,7 @@ process 1 of three:
   process: 1
   dir: ./data/1             # stable storage, for this process only
   redis: 127.0.0.1:6379     # where clients connect
-  engine: ordered           # or registers or generalized; a file without this key has registers
+  engine: ordered           # or registers, which has no leader: see docs/store.md
   peers:                    # id: host:port of the processes that the cluster begins with
     1: 10.0.0.1:7101
     2: 10.0.0.2:7101

@@ -222,7 +222,7 @@ func openStore(t *testing.T) func() error {
 	c := alone(t)
 	return must(host.Open(host.Config{
 		Cluster: name, Process: 1, Dir: c.Dir, Peers: c.Peers, Logger: c.Logger,
-		Redis: anywhere, Metrics: anywhere,
+		Redis: anywhere, Metrics: anywhere, Engine: host.DefaultEngine,
 	})).Close
 }
 
