@@ -51,8 +51,9 @@ func startKV(t *testing.T, all int, more ...string) *kvProcesses {
 		}
 	})
 	for id := 1; id <= all; id++ {
-		text := fmt.Sprintf("cluster: test\nprocess: %d\ndir: %q\nredis: %s\njoin: %t\npeers:\n",
+		text := fmt.Sprintf("cluster: test\nprocess: %d\ndir: %q\nredis: %s\njoin: %t\n",
 			id, filepath.Join(p.dir, fmt.Sprint(id)), p.redis[id-1], id > members)
+		text += "autoInit: true\npeers:\n"
 		for other := 1; other <= members; other++ {
 			text += fmt.Sprintf("  %d: %s\n", other, p.links[other-1])
 		}

@@ -90,7 +90,7 @@ func TestHangUpReadsTheLogLevel(t *testing.T) {
 	config := "cluster: c\nprocess: 1\npeers: {1: 127.0.0.1:0}\napi: 127.0.0.1:0\nlogFormat: json\n" +
 		"onLeader: 'echo $PAXON_LEADER $PAXON_IS_LEADER'\ndir: " + filepath.Join(t.TempDir(), "d") + "\n"
 	path := write(t, config)
-	p := startLogging(t, nil, "node", "--config", path)
+	p := startLogging(t, []string{"PAXON_AUTO_INIT=true"}, "node", "--config", path)
 	assert.Equal(t, "1 true", p.until(t, "onLeader has run")["output"])
 	hangUp := func(more, message string) map[string]any {
 		require.NoError(t, os.WriteFile(path, []byte(config+more), 0o600))

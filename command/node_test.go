@@ -38,8 +38,9 @@ func startMachines(t *testing.T) *machines {
 	for i := range 3 {
 		m.urls[i] = "http://" + addresses[3+i]
 		m.configs[i] = filepath.Join(dir, fmt.Sprintf("%d.yaml", i+1))
-		text := fmt.Sprintf("cluster: test\nprocess: %d\nvariant: paxos\ndir: %s\napi: %s\npeers:\n",
+		text := fmt.Sprintf("cluster: test\nprocess: %d\nvariant: paxos\ndir: %s\napi: %s\n",
 			i+1, filepath.Join(dir, fmt.Sprint(i+1)), addresses[3+i])
+		text += "autoInit: true\npeers:\n"
 		for j := range 3 {
 			text += fmt.Sprintf("  %d: %s\n", j+1, addresses[j])
 		}

@@ -52,6 +52,7 @@ func TestAProcessServesAndStopsWithBrokenPipes(t *testing.T) {
 			c.Env = []string{
 				"PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_DIR=" + t.TempDir(),
 				"PAXON_PEERS=1=127.0.0.1:7101", "PAXON_LISTEN=127.0.0.1:0", key + free[0],
+				"PAXON_AUTO_INIT=true",
 			}
 			if len(args) > 1 {
 				c.Env = append(c.Env, "PAXON_REDIS=127.0.0.1:0", "PAXON_ENGINE=registers")

@@ -112,7 +112,8 @@ func (r *running) openFounding(h foundingHost, c Config) error {
 			return err
 		}
 	}
-	f.needsInit = f.listens && !c.AutoInit && !f.restored
+	asks := f.listens || stored.Blank() && c.AwaitInit
+	f.needsInit = asks && !c.AutoInit && !f.restored
 	if len(stored.Directories) > 0 {
 		f.founders = slices.Sorted(maps.Keys(stored.Directories))
 		for _, p := range f.founders {
@@ -146,8 +147,8 @@ func (f *founding) remember(charter []string) error {
 	return nil
 }
 
-// start is called once the parts are built, before the event loop runs. A sole founder on loopback has
-// founded when it returns.
+// start is called once the parts are built, before the event loop runs. A sole founder on loopback that
+// needs no Init has founded when it returns.
 func (f *founding) start() error {
 	if !f.waits.Load() {
 		return nil

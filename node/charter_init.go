@@ -13,8 +13,9 @@ import (
 )
 
 // Founders that are all on empty directories cannot tell a new cluster from one whose volumes are missing.
-// Only a person knows. So beyond loopback, a founder makes no charter until it has that person's permission.
-// One founder's is enough, because the others take the charter that it offers.
+// Only a person knows. So a founder makes no charter until it has that person's permission. One founder's is
+// enough, because the others take the charter that it offers. Go programs on loopback are exempt by default,
+// or each of their tests would wait.
 //
 // The permission is in memory only. In a file or a setting it would still be there when the volumes go
 // missing.
@@ -23,9 +24,9 @@ import (
 // person asks for that, as "paxon init" does. Never call it at each start: founders whose directories are
 // missing would then begin a second cluster.
 //
-// Founders need Init if their links are beyond loopback and their directories are empty, unless they have
-// Config.AutoInit. It does not wait: see AwaitFounding. The permission ends with this start of the process.
-// If the cluster is founded already, Init does nothing.
+// Founders on empty directories need Init if their links are beyond loopback or they have Config.AwaitInit,
+// unless they have Config.AutoInit. It does not wait: see AwaitFounding. The permission ends with this start
+// of the process. If the cluster is founded already, Init does nothing.
 //
 // Init fails at a process that joins. It also fails if a process that is no founder has called this one, and
 // could not check its directory, as with another secret. That caller may belong to the existing cluster.

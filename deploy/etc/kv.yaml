@@ -2,7 +2,7 @@
 #
 #   paxon check --config /etc/paxon/kv.yaml             # whether a process can start on this file
 #   systemctl enable --now paxon-kv                     # start it, now and with the machine
-#   paxon init --to redis://127.0.0.1:6379              # once, at one machine of a new cluster of several
+#   paxon init --to redis://127.0.0.1:6379              # once, at one machine of a new cluster
 #
 # As it is, this file is a cluster of one process, to try things out. "paxon kv members" adds others while
 # it runs.

@@ -2,7 +2,7 @@
 #
 #   paxon check --config /etc/paxon/node.yaml           # whether a process can start on this file
 #   systemctl enable --now paxon                        # start it, now and with the machine
-#   paxon init                                          # once, at one machine of a new cluster of several
+#   paxon init                                          # once, at one machine of a new cluster
 #
 # As it is, this file is a cluster of one process, to try things out. Before the first start of a real one,
 # list all its processes. Later, "paxon members" changes them while the cluster runs.

@@ -72,7 +72,7 @@ func (f *filler) life(use func(alive context.Context), environment ...string) (l
 	process := exec.Command(paxon(), "node")
 	process.Env = append([]string{
 		"PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:7101", "PAXON_API=127.0.0.1:7201",
-		"PAXON_DIR=" + f.dir + "/data",
+		"PAXON_DIR=" + f.dir + "/data", "PAXON_AUTO_INIT=true",
 	}, environment...)
 	process.Stdout, process.Stderr = &said, &said
 	require.NoError(f.t, process.Start())

@@ -53,7 +53,7 @@ func bootMachine(task, description string) error {
 	}
 	return unix.Exec(paxon(), []string{"paxon", "node"}, []string{
 		"PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:7101", "PAXON_API=127.0.0.1:7201",
-		"PAXON_DIR=" + m.Dir + "/data",
+		"PAXON_DIR=" + m.Dir + "/data", "PAXON_AUTO_INIT=true",
 	})
 }
 

@@ -250,8 +250,21 @@ func (u unit) ready() error {
 	})
 }
 
+// found runs "paxon init", which waits some seconds for the port of the process.
+func (u unit) found() error {
+	to := api
+	if u.name == "paxon-kv" {
+		to = "redis://127.0.0.1:6379"
+	}
+	_, err := output(exec.CommandContext(u.t.Context(), paxon(), "init", "--to", to))
+	return err
+}
+
 func (u unit) start() error {
 	if _, err := u.control("start", u.name); err != nil {
+		return err
+	}
+	if err := u.found(); err != nil {
 		return err
 	}
 	if err := u.ready(); err != nil {

@@ -49,7 +49,7 @@ func startCluster(t *testing.T, program, keys string) *cluster {
 	for i := range c.running {
 		config := filepath.Join(dir, fmt.Sprintf("%d.yaml", i+1))
 		text := fmt.Sprintf("cluster: clients\nprocess: %d\ndir: %s\nredis: %s\n"+
-			"peers: {1: %s, 2: %s, 3: %s}\n%s\n",
+			"peers: {1: %s, 2: %s, 3: %s}\nautoInit: true\n%s\n",
 			i+1, filepath.Join(dir, fmt.Sprint(i+1)), redises[i], links[0], links[1], links[2], keys)
 		require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
 		c.running[i] = start(t, program, "kv", "node", "--config", config)

@@ -45,8 +45,8 @@ type configured struct {
 	checkExposure func() error
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
-	// run runs the process until ctx ends or the process stops.
-	run func(ctx context.Context, log *logrus.Entry) error
+	// run runs the process until ctx ends or the process stops. See node.Config.AwaitInit.
+	run func(ctx context.Context, log *logrus.Entry, awaitInit bool) error
 }
 
 // loaded is a node.Loaded of either kind.
@@ -78,7 +78,13 @@ var errStdinEnded = errors.New("standard input has ended: this process ends with
 
 // Run runs a process until ctx ends or the process stops. Once the configuration is read, all output is in
 // the format of its log. A failure is then logged, and returned as a *cli.EndedError.
+//
+// A new founder waits for "paxon init", also on loopback.
 func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) error {
+	return run(ctx, p, from, stderr, true)
+}
+
+func run(ctx context.Context, p Process, from node.Source, stderr io.Writer, awaitInit bool) error {
 	hangUps := make(chan os.Signal, 1)
 	signal.Notify(hangUps, syscall.SIGHUP) // Until the program exits, or a late one would kill it.
 	cli.SurviveClosedPipes()
@@ -114,7 +120,7 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 			}
 		}
 	})
-	err = c.run(ctx, log)
+	err = c.run(ctx, log, awaitInit)
 	if mistake, ok := errors.AsType[*node.ConfigError](err); ok {
 		err = c.blame(mistake)
 	}
@@ -175,7 +181,8 @@ func conclude(log *logrus.Entry, err error) error {
 	return &cli.EndedError{Status: status}
 }
 
-// RunUntilEnd is Run that also ends, as in a crash, at the end of an input.
+// RunUntilEnd is Run for a child of a command such as "paxon cluster". It also ends, as in a crash, at the
+// end of an input. On loopback it needs no "paxon init", because its parent makes the directories itself.
 func RunUntilEnd(ctx context.Context, p Process, from node.Source, input io.Reader, stderr io.Writer) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -183,7 +190,7 @@ func RunUntilEnd(ctx context.Context, p Process, from node.Source, input io.Read
 		_, _ = io.Copy(io.Discard, input) // What ends the input does not matter.
 		cancel(errStdinEnded)
 	}()
-	return Run(ctx, p, from, stderr)
+	return run(ctx, p, from, stderr, false)
 }
 
 // await waits until ctx ends or the process has stopped. The error is errStdinEnded if nobody is left to

@@ -17,13 +17,12 @@ this command once, at one of them. It waits until that process is ready, and say
 meanwhile what it awaits.
 
 Processes on empty directories cannot tell a first start from missing volumes.
-So if their links are beyond loopback, they wait for this command. Never put it
-into a unit, or a script that runs at each start: after a failed mount, it would
-begin a second, empty cluster.
+So they wait for this command. Never put it into a unit, or a script that runs
+at each start: after a failed mount, it would begin a second, empty cluster.
 
 The process keeps the permission in memory, until it stops. It refuses if a
-member of an existing cluster has called it. Clusters on loopback, restored
-clusters and processes that join need no such command.
+member of an existing cluster has called it. Restored clusters, processes that
+join, "paxon cluster" and Go programs on loopback need no such command.
 
 For a store, --to is redis://HOST:PORT or rediss://HOST:PORT.
 

@@ -25,7 +25,7 @@ process 1 of three:
     3: 10.0.0.3:7101
   tls: {secret: cluster.pem}   # the same file at all processes: see "paxon secret"
 
-A new cluster beyond loopback waits until you run this at one process:
+A new cluster waits until you run this at one process:
 
   paxon init --to redis://127.0.0.1:6379
 

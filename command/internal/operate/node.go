@@ -32,7 +32,7 @@ instance process 1 of three:
 A port beyond loopback needs a credential: tls for the links, and a token or a
 client CA for the API. Otherwise the key trustedNetwork must name it.
 
-A new cluster beyond loopback waits until you run "paxon init" at one process.
+A new cluster waits until you run "paxon init" at one process.
 
 These keys are optional:
 
@@ -83,6 +83,9 @@ func newNodeCommand(p cli.Program) *cobra.Command {
 		Example: `  # Check the configuration, then start the process.
   paxon check --config node.yaml
   paxon node --config node.yaml
+
+  # Once all processes of a new cluster run, at one of them:
+  paxon init
 
   # Add a process to a running cluster.
   paxon node --config new.yaml --join http://10.0.0.1:7201

@@ -92,7 +92,7 @@ func start(t *testing.T, program string, withTLS bool) *process {
 	dir := t.TempDir()
 	addresses, err := ports.Free(2)
 	require.NoError(t, err)
-	config := launch.Config{Cluster: "c", Process: 1, API: addresses[0]}
+	config := launch.Config{Cluster: "c", Process: 1, API: addresses[0], AutoInit: true}
 	config.Peers = map[int]string{1: addresses[1]}
 	require.NoError(t, config.Write(dir))
 	p, url := &process{t: t, address: addresses[0]}, "http://"+addresses[0]

@@ -96,7 +96,7 @@ func startStore(t *testing.T, program, engine string, withTLS bool) (all []*proc
 		p := &process{t: t, address: at[2+id]}
 		require.NoError(t, launch.Config{
 			Cluster: "c", Process: id, Redis: p.address, Engine: engine, SplitCommands: engine != "ordered",
-			Peers: map[int]string{1: at[0], 2: at[1], 3: at[2]},
+			Peers: map[int]string{1: at[0], 2: at[1], 3: at[2]}, AutoInit: true,
 		}.Write(dir))
 		c := child.Command(t.Context(), dir, program, "kv", "node", "--config", launch.Path(dir, id, ".yaml"))
 		c.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off", "PAXON_COMMAND_TIMEOUT="+patience.String())
