@@ -24,8 +24,8 @@ func (h *host) foundFollower(begun string) error {
 		return nil
 	}
 	// A Follower has the variant of its broadcast. So only the cluster's name keeps out a founder that has
-	// another backup, or none.
-	if id, _ := backup.Origin(c.Cluster); !origin.HasID(begun, id) {
+	// another backup, or none. Begin has compared the ID in that name.
+	if id, _ := backup.Origin(c.Cluster); id == "" {
 		return &node.ConfigError{
 			Key: "cluster", Came: c.Cluster + ", at a Follower that has begun on a backup",
 			Expected: `the name that "paxon backup --verify" prints for that backup: empty the directory, ` +

@@ -27,6 +27,7 @@ import (
 	"paxon/tob"
 )
 
+// inventedName has the ID of no backup. So Begin takes it only for an image of no cluster.
 const inventedName = "test-restored-0123456789ab"
 
 // backups are those on which the processes begin.
@@ -35,9 +36,14 @@ type backups map[process.ID][]byte
 // backupOf returns the backup of a counter with one "a".
 func backupOf(t *testing.T, cluster string, next register.Instance) []byte {
 	t.Helper()
+	return backupWith(t, cluster, state.Head{Order: tob.Checkpoint{Next: next}})
+}
+
+func backupWith(t *testing.T, cluster string, head state.Head) []byte {
+	t.Helper()
 	var b bytes.Buffer
-	head := state.Head{Order: tob.Checkpoint{Next: next}}
-	_, err := image.Write(&b, cluster, next, head.Encode(), machine.MapImage(map[string]int{"a": 1}))
+	body := machine.MapImage(map[string]int{"a": 1})
+	_, err := image.Write(&b, cluster, head.Order.Next, head.Encode(), body)
 	require.NoError(t, err)
 	return b.Bytes()
 }
@@ -105,7 +111,8 @@ func TestAFounderOfAnotherBackupStaysOutside(t *testing.T) {
 		"later": {10, 99}, "earlier": {99, 10}, "of the same instance": {2, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			right, wrong := backupOf(t, "test", x.right), backupOf(t, "other", x.wrong)
+			right := backupOf(t, "", x.right)
+			wrong := backupWith(t, "", state.Head{Order: tob.Checkpoint{Next: x.wrong}, Entries: 1})
 			files := backups{1: right, 2: right, 3: wrong}
 			runRestored(t, inventedName, files, func(c *cluster) {
 				c.parted(1, 3, "the same file")
@@ -126,7 +133,7 @@ func TestAFounderOfAnotherBackupStaysOutside(t *testing.T) {
 }
 
 func TestTwoNewcomersWaitForAMember(t *testing.T) {
-	file := backupOf(t, "test", 10)
+	file := backupOf(t, "", 10)
 	runRestored(t, inventedName, backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		c.prepare = func(config *machine.Config, _ *counter) {
 			config.Node.Cluster = inventedName
@@ -143,7 +150,7 @@ func TestTwoNewcomersWaitForAMember(t *testing.T) {
 
 // p3 gets the directory that an earlier build leaves: it has another origin, and has met the founders.
 func TestFoundersThatHaveServedTogetherAreNotParted(t *testing.T) {
-	file := backupOf(t, "test", 10)
+	file := backupOf(t, "", 10)
 	runRestored(t, inventedName, backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		c.agree(map[string]int{"a": 1})
 		c.Stop(3)
@@ -198,7 +205,7 @@ func found(t *testing.T, c machine.Config, file []byte) error {
 
 // With summer each founder decides alone, so it needs no handshake to serve.
 func TestWhatIsSharedRefusesAFounderOfAnotherBackup(t *testing.T) {
-	one, other := backupOf(t, "test", 10), backupOf(t, "test", 99)
+	one, other := backupOf(t, "", 10), backupOf(t, "", 99)
 	for what, x := range map[string]struct {
 		name         string
 		right, wrong []byte
@@ -226,5 +233,15 @@ func TestWhatIsSharedRefusesAFounderOfAnotherBackup(t *testing.T) {
 func TestAFounderThatItsNameRefusesClaimsNothing(t *testing.T) {
 	founder := sharing(t, inventedName, false)
 	require.ErrorContains(t, found(t, founder(1), nil), "is not restored")
-	require.NoError(t, found(t, founder(1), backupOf(t, "test", 10)))
+	require.NoError(t, found(t, founder(1), backupOf(t, "", 10)))
+}
+
+func TestBeginRefusesAnotherBackupThanThatOfTheName(t *testing.T) {
+	yesterday, today := backupOf(t, "shop", 10), backupOf(t, "shop", 20)
+	c := alone(t)
+	c.Node.Cluster = nameFor(t, today)
+	var wrong *backup.NameError
+	require.ErrorAs(t, machine.Begin(c, bytes.NewReader(yesterday)), &wrong)
+	require.Equal(t, nameFor(t, yesterday), wrong.Expected)
+	require.NoError(t, machine.Begin(c, bytes.NewReader(today)), "the refusal has left nothing")
 }

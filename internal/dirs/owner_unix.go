@@ -15,3 +15,6 @@ func Owner(info fs.FileInfo) (user int, known bool) {
 	}
 	return int(stat.Uid), true
 }
+
+// group returns the id of the group of a file whose Owner is known.
+func group(info fs.FileInfo) int { return int(info.Sys().(*syscall.Stat_t).Gid) }

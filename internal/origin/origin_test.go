@@ -34,10 +34,3 @@ func TestTheFormatsOfAnOrigin(t *testing.T) {
 	_, err = origin.Read(fs, dir)
 	require.ErrorContains(t, err, "format 2")
 }
-
-func TestAnOriginKnowsTheIDOfItsBackup(t *testing.T) {
-	begun := origin.Of(7, 0x0123456789abcdef).Backup
-	require.True(t, origin.HasID(begun, "0123456789ab"))
-	require.False(t, origin.HasID(begun, "0123456789ac"))
-	require.False(t, origin.HasID(begun, ""))
-}

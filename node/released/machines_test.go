@@ -19,9 +19,11 @@ import (
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/machine"
+	"paxon/machine/image"
 	"paxon/node"
 	"paxon/node/released"
 	"paxon/process"
+	"paxon/register"
 	"paxon/seasons/generalized"
 )
 
@@ -271,12 +273,25 @@ func restoredOnDisks(dir string, id process.ID, addresses map[process.ID]string)
 	return config
 }
 
-// beginOn gives a founder the backup of one kind of machine, from the archive machines.
+// beginOn gives a founder the backup of one kind of machine, from the archive machines. It leaves the
+// directory as the releases did, which took restoredName although that has the ID of another backup. Begin
+// now takes such a name only for an image of no cluster.
 func beginOn(t *testing.T, config machine.Config, kind string) {
 	t.Helper()
 	backup, err := os.ReadFile(filepath.Join(released.Unpack(t, "machines"), kind, "backup"))
 	require.NoError(t, err)
-	require.NoError(t, machine.Begin(config, bytes.NewReader(backup)))
+	var unnamed bytes.Buffer
+	rewrite := func(_ string, next register.Instance, head []byte, body io.Reader) error {
+		_, err := image.Write(&unnamed, "", next, head, func(w io.Writer) error {
+			_, err := io.Copy(w, body)
+			return err
+		})
+		return err
+	}
+	base, err := image.Read(bytes.NewReader(backup), rewrite)
+	require.NoError(t, err)
+	require.NoError(t, machine.Begin(config, &unnamed))
+	require.NoError(t, origin.Of(base.Next, base.Sum).Write(vfs.Default, config.Node.Dir))
 }
 
 // engines starts p1 to p3 of the engine generalized.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/dirs"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/backup"
@@ -50,9 +51,8 @@ func Restore(ctx context.Context, p cli.Program, from node.Source, file string, 
 	} else if err != nil {
 		return err
 	}
-	if err := handOver(process.Dir); err != nil {
-		return fmt.Errorf("%s is restored, but its files belong to root: give them to the user of the "+
-			"process by chown -R: %w", process.Dir, err)
+	if err := dirs.HandOver(process.Dir); err != nil {
+		return err
 	}
 	_, err = fmt.Fprintf(s.Out, "%v is restored in %s: %s of the backup %s.\n"+
 		"Restore the other processes from the same file, and start each with \"%s %s\".\n",

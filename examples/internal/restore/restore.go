@@ -10,7 +10,6 @@ import (
 
 	"paxon/machine"
 	"paxon/machine/image"
-	"paxon/node/backup"
 	"paxon/register"
 )
 
@@ -33,9 +32,9 @@ func Report(dir, cluster string) string {
 }
 
 // From prepares the empty directory of a process for a cluster that continues the backup in a file. The
-// cluster must have the name that "paxon backup --verify" prints.
+// cluster should have the name that "paxon backup --verify" prints.
 //
-// The machine must be empty, and is of no use afterwards. A failure leaves the directory as it was.
+// The machine must be empty, and is of no use afterwards. A failure leaves the directory empty.
 func From(ctx context.Context, file string, c machine.Config, m machine.Machine) error {
 	f, err := os.Open(file)
 	if err != nil {
@@ -43,8 +42,6 @@ func From(ctx context.Context, file string, c machine.Config, m machine.Machine)
 	}
 	defer f.Close() //nolint:errcheck // It is only read.
 	steps := []func(io.Reader) error{
-		func(r io.Reader) error { return checkKind(ctx, r) },
-		func(r io.Reader) error { return checkName(ctx, r, c.Node.Cluster) },
 		func(r io.Reader) error { return checkMachine(r, m) },
 		func(r io.Reader) error { return machine.Begin(c, r) },
 	}
@@ -55,36 +52,6 @@ func From(ctx context.Context, file string, c machine.Config, m machine.Machine)
 		if err := step(interruptible{ctx, f}); err != nil {
 			return fmt.Errorf("-restore %s: %w", file, err)
 		}
-	}
-	return nil
-}
-
-// checkKind accepts only the backup of a state machine.
-func checkKind(ctx context.Context, r io.Reader) error {
-	header, _, err := backup.Peek(ctx, r)
-	if errors.Is(err, backup.ErrImage) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	return fmt.Errorf("it is the backup of a %s cluster: expected one of this program", header.Kind)
-}
-
-// checkName verifies the whole file, and compares the name that it gives to a new cluster.
-func checkName(ctx context.Context, r io.Reader, cluster string) error {
-	summary, err := backup.VerifyImage(ctx, r)
-	if err != nil {
-		return err
-	}
-	expected := summary.Name(summary.Cluster)
-	if summary.Name(cluster) != expected {
-		return fmt.Errorf("it is a backup of the cluster %q, and this process belongs to %q: "+
-			"expected a backup of the same cluster", summary.Cluster, cluster)
-	}
-	if cluster != expected {
-		return fmt.Errorf("the cluster is named %q: expected the new name %s at each founder",
-			cluster, expected)
 	}
 	return nil
 }

@@ -74,16 +74,17 @@ func TestARefusalLeavesTheDirectoryUsable(t *testing.T) {
 		machine machine.Machine
 		want    string
 	}{
-		{whole, "shop", table[int]{}, "expected the new name " + name},
-		{whole, "shop-restored-0123456789ab", table[int]{}, "expected the new name " + name},
-		{whole, "bank", table[int]{}, `a backup of the cluster "shop", and this process belongs to "bank"`},
+		{whole, "shop", table[int]{}, "expected another name for the new cluster, such as " + name},
+		{whole, "shop-restored-0123456789ab", table[int]{}, `set "cluster: ` + name},
 		{whole, name, table[string]{}, "expected a backup of this program"},
 		{whole, name, used{}, "the database of this process has a state"},
-		{whole[:len(whole)-1], name, table[int]{}, "cut or damaged"},
-		{nil, name, table[int]{}, "cut or damaged"},
+		{whole[:len(whole)-1], name, table[int]{}, "damaged"},
+		{nil, name, table[int]{}, "damaged"},
 	} {
 		require.ErrorContains(t, from(t.Context(), c.content, c.cluster, c.machine), c.want)
-		require.NoDirExists(t, dir, c.want)
+		left, err := filepath.Glob(filepath.Join(dir, "*"))
+		require.NoError(t, err)
+		require.Empty(t, left, c.want)
 	}
 	interrupted, cancel := context.WithCancel(t.Context())
 	cancel()
