@@ -14,7 +14,8 @@
 // The function of a change cannot be sent to other processes. So it runs on the local items, and the command
 // has the versions that it has read and the items to write. The replicas apply the command if these versions
 // are still current. Otherwise the function runs again. A blind write reads nothing, and so has no conflict.
-// For a long value the command has only the bytes that differ.
+// For a long value the command has only the bytes that differ. A blind write then names its version too,
+// until it has lost two conflicts.
 //
 // Without a conflict a change takes one broadcast. A read takes one round trip to a quorum and no fsync.
 //
@@ -32,10 +33,12 @@
 // not, so a change that no command follows may still take effect.
 //
 // KO2 assumes that the clocks of the processes agree. If they differ, it holds for changes that are sent that
-// much after the time-out. It does not hold while the agreed time is ahead of the clocks, nor before all
-// replicas have been up together with version 1 of the machine. A context that is cancelled early, or has no
-// deadline, withdraws no command. But a later change of the same key at the same Engine always waits for that
-// command, whatever the clocks show.
+// much after the time-out. It does not hold while the agreed time is ahead of the clocks. A context that is
+// cancelled early, or has no deadline, withdraws no command. But a later change of the same key at the same
+// Engine always waits for that command, whatever the clocks show.
+//
+// Commands have no deadline before all replicas have been up together with version 1 of the machine. Until
+// then each blind write names its versions, so that it overwrites no later write of a new value.
 //
 // No command is made while the process knows no leader, nor for a caller whose context has ended.
 package ordered

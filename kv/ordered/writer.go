@@ -187,6 +187,7 @@ func (w *writer) send(replica *machine.Replica[*items.State], groups []*queue.Gr
 		}
 	})
 	for _, g := range groups {
+		g.Untimed = !w.clock.timed
 		if w.clock.timed {
 			g.Limit(w.clock.at, w.clock.agreed)
 		}

@@ -25,6 +25,9 @@ const (
 	// clockIntervals is the time between two comparisons. A replica that knows a leader also waits so long
 	// for the answers to a first one.
 	clockIntervals = 10
+	// clocklessIntervals replaces that wait once a majority has answered, but some of it without a clock. A
+	// majority of clocks may then never come, as in the upgrade of a cluster that has lost a process.
+	clocklessIntervals = 2
 	// lastReading bounds the reading of a clock, so that no sum overflows.
 	lastReading = time.Duration(1<<63 - 1<<58)
 	// noClock is the reading of a replica without a clock. It is not 0, because c6768a04 does not begin
@@ -226,8 +229,12 @@ func (p *Part) settleClocks() {
 		}
 		tie := len(lows) == 2 && slices.Max(lows) > slices.Min(highs)+clockTolerance
 		awaitsThird := tie && answered+down < len(members)
-		c.settled = len(lows) >= process.Majority(len(members)) && !awaitsThird ||
-			answered == max(len(members), 1) || c.waited >= clockIntervals
+		majority, patience := process.Majority(len(members)), clockIntervals
+		if answered >= majority && answered > len(lows) {
+			patience = clocklessIntervals
+		}
+		c.settled = len(lows) >= majority && !awaitsThird ||
+			answered == max(len(members), 1) || c.waited >= patience
 	}
 	c.compared()
 }

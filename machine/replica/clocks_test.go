@@ -38,3 +38,15 @@ func TestPeersThatAreDownDelayTheTimeOnlyBriefly(t *testing.T) {
 	}
 	require.Equal(t, time.Hour+clockIntervals*time.Second, w.part.Clocks().Checked)
 }
+
+// So it is in an upgrade, where p3 runs a build without a clock and p4 is down.
+func TestAMajorityWithoutClocksShortensTheWait(t *testing.T) {
+	w, answers := withClock()
+	answers(2, time.Hour)
+	answers(3, noClock)
+	for range clocklessIntervals {
+		require.Zero(t, w.part.Clocks().Checked)
+		w.part.tickClocks()
+	}
+	require.Equal(t, time.Hour+clocklessIntervals*time.Second, w.part.Clocks().Checked)
+}

@@ -35,6 +35,8 @@ const (
 	maxVersions = 1 << 32
 	// patchFrom is how many bytes a patch must save. The log then grows by the change, not by the value.
 	patchFrom = 128
+	// worthCheck is how many bytes a patch must save to be worth the risk of a conflict.
+	worthCheck = 4 << 10
 )
 
 // Command is the head of a command.
@@ -66,6 +68,12 @@ type Entry struct {
 	// Number counts the changes of the command from 1, up to the one that has made After. 0 writes nothing.
 	Number uint64
 	After  kv.Item
+}
+
+// Patchable reports whether After repeats most of a long value, so that a check saves most of its bytes.
+func (e *Entry) Patchable() bool {
+	front, back := shared(e.Before.Value, e.After.Value)
+	return front+back >= max(worthCheck, len(e.After.Value)/2)
 }
 
 // Append appends the entry to a command.

@@ -13,11 +13,18 @@ import (
 // provisional marks the version of an item that no replica has yet. The other bits are its change's number.
 const provisional = 1 << 63
 
+// mostLosses is how many conflicts a blind write may lose for the sake of a patch. It then sends its whole
+// value, and so cannot starve.
+const mostLosses = 2
+
 // Group is requests with common keys, which become one command. Its life is Load, Limit, Evaluate, End, and
 // then Queue.Release. End may run concurrently with the methods of the queue.
 type Group struct {
 	// Late says after End that the replicas have refused the command for its deadline.
 	Late bool
+	// Untimed says before Evaluate that the replicas cannot read a deadline yet. Only a check then keeps a
+	// late blind write from undoing later changes.
+	Untimed bool
 
 	requests []*Request
 	slots    []*slot
@@ -58,8 +65,9 @@ func (g *Group) Load(state *items.State) {
 
 // Evaluate runs the steps in order, as many as fit into limit bytes, and appends their command.
 func (g *Group) Evaluate(b []byte, limit int) []byte {
-	full := false
+	full, losses := false, 0
 	for _, r := range g.requests {
+		losses = max(losses, r.losses)
 		if r.rank != 0 && (g.command.Rank == 0 || r.rank < g.command.Rank) {
 			g.command.Rank = r.rank
 		}
@@ -73,6 +81,9 @@ func (g *Group) Evaluate(b []byte, limit int) []byte {
 	}
 	b = g.command.Append(b)
 	for _, s := range g.slots {
+		if !s.Checked && losses < mostLosses && s.Patchable() {
+			s.Checked = true // A patch needs the old value.
+		}
 		if s.Checked || s.Number > 0 {
 			b = s.Append(b)
 		}
@@ -113,7 +124,7 @@ func (g *Group) run(step kv.Step, slots []*slot, o *kv.Outcome, limit int) bool 
 	}
 	g.bytes += size
 	for i, s := range slots {
-		s.Checked = s.Checked || !step.Blind && s.Number == 0
+		s.Checked = s.Checked || g.Untimed || !step.Blind && s.Number == 0
 		if i < len(next) && !before[i].Same(next[i]) {
 			g.write(s, next[i])
 		}
@@ -145,9 +156,9 @@ func (g *Group) End(result []byte, at tob.Position, err error) (retried bool) {
 		switch {
 		case g.Late: // The request is sent again, if its own deadline allows.
 		case retried && g.command.Rank != 0:
-			r.rank = g.command.Rank
+			r.rank, r.losses = g.command.Rank, r.losses+1
 		case retried:
-			r.rank = items.RankOf(at)
+			r.rank, r.losses = items.RankOf(at), r.losses+1
 		case err != nil:
 			r.End(err)
 		default:
@@ -166,7 +177,8 @@ func (r *Request) commit(base uint64) {
 			}
 		}
 	}
-	if r.next, r.rank = r.reached, 0; r.next == len(r.Steps) {
+	r.next, r.rank, r.losses = r.reached, 0, 0
+	if r.next == len(r.Steps) {
 		r.End(nil)
 	}
 }

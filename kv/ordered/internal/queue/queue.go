@@ -22,6 +22,7 @@ type Request struct {
 	next    int     // The first step that has not taken effect.
 	reached int     // The first step that the command in flight does not have.
 	rank    uint64  // As items.Command.Rank.
+	losses  int     // How many of its commands in a row have lost a conflict.
 	slots   []*slot // In its group: one for each key of the steps from next on.
 	ended   bool
 }
