@@ -15,7 +15,7 @@
 // has the versions that it has read and the items to write. The replicas apply the command if these versions
 // are still current. Otherwise the function runs again. A blind write reads nothing, and so has no conflict.
 // For a long value the command has only the bytes that differ. A blind write then names its version too,
-// until it has lost two conflicts.
+// unless it has lost conflicts for half a second.
 //
 // Without a conflict a change takes one broadcast. A read takes one round trip to a quorum and no fsync.
 //

@@ -13,9 +13,9 @@ import (
 // provisional marks the version of an item that no replica has yet. The other bits are its change's number.
 const provisional = 1 << 63
 
-// mostLosses is how many conflicts a blind write may lose for the sake of a patch. It then sends its whole
-// value, and so cannot starve.
-const mostLosses = 2
+// starvation is how long a blind write may lose conflicts for the sake of a patch. It then sends its whole
+// value, which needs no check. Rivals that take turns wait far less, unless a link is full.
+const starvation = 500 * time.Millisecond
 
 // Group is requests with common keys, which become one command. Its life is Load, Limit, Evaluate, End, and
 // then Queue.Release. End may run concurrently with the methods of the queue.
@@ -30,6 +30,7 @@ type Group struct {
 	slots    []*slot
 	closed   bool      // Ready has returned it.
 	made     time.Time // When Ready has returned it.
+	starving bool      // One of its requests has lost conflicts for the time starvation.
 	command  items.Command
 	bytes    int // A bound of the command's size, and of the values that outcomes hold.
 }
@@ -65,9 +66,8 @@ func (g *Group) Load(state *items.State) {
 
 // Evaluate runs the steps in order, as many as fit into limit bytes, and appends their command.
 func (g *Group) Evaluate(b []byte, limit int) []byte {
-	full, losses := false, 0
+	full := false
 	for _, r := range g.requests {
-		losses = max(losses, r.losses)
 		if r.rank != 0 && (g.command.Rank == 0 || r.rank < g.command.Rank) {
 			g.command.Rank = r.rank
 		}
@@ -81,7 +81,7 @@ func (g *Group) Evaluate(b []byte, limit int) []byte {
 	}
 	b = g.command.Append(b)
 	for _, s := range g.slots {
-		if !s.Checked && losses < mostLosses && s.Patchable() {
+		if !s.Checked && !g.starving && s.Patchable() {
 			s.Checked = true // A patch needs the old value.
 		}
 		if s.Checked || s.Number > 0 {
@@ -153,12 +153,15 @@ func (g *Group) End(result []byte, at tob.Position, err error) (retried bool) {
 	}
 	retried, g.Late = errors.Is(err, items.ErrConflict), errors.Is(err, items.ErrLate)
 	for _, r := range g.requests {
+		if r.rank == 0 {
+			r.lost = g.made
+		}
 		switch {
 		case g.Late: // The request is sent again, if its own deadline allows.
 		case retried && g.command.Rank != 0:
-			r.rank, r.losses = g.command.Rank, r.losses+1
+			r.rank = g.command.Rank
 		case retried:
-			r.rank, r.losses = items.RankOf(at), r.losses+1
+			r.rank = items.RankOf(at)
 		case err != nil:
 			r.End(err)
 		default:
@@ -177,7 +180,7 @@ func (r *Request) commit(base uint64) {
 			}
 		}
 	}
-	r.next, r.rank, r.losses = r.reached, 0, 0
+	r.next, r.rank = r.reached, 0
 	if r.next == len(r.Steps) {
 		r.End(nil)
 	}

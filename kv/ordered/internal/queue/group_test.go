@@ -17,6 +17,7 @@ import (
 type setting struct {
 	*Queue
 	state *items.State
+	now   time.Time
 }
 
 // add queues a blind write.
@@ -29,13 +30,13 @@ func (s setting) add(t *testing.T, value string) {
 
 // send makes the next command. Arrive applies it, and reports whether it has lost a conflict.
 func (s setting) send(untimed bool) (bytes int, arrive func() (lost bool)) {
-	g := s.Ready(time.Time{})[0]
+	g := s.Ready(s.now)[0]
 	g.Load(s.state)
 	g.Untimed = untimed
 	command := g.Evaluate(nil, items.MaxBytes)
 	return len(command), func() bool {
 		at := tob.Position{Instance: 1}
-		defer s.Release(g, time.Time{})
+		defer s.Release(g, s.now)
 		return g.End(s.state.Apply(state.Command{Bytes: command, At: at}), at, nil)
 	}
 }
@@ -50,7 +51,7 @@ func (s setting) set(t *testing.T, value string) {
 
 func twoSetting() (far, near setting) {
 	shared := &items.State{}
-	return setting{New(time.Second), shared}, setting{New(time.Second), shared}
+	return setting{Queue: New(time.Second), state: shared}, setting{Queue: New(time.Second), state: shared}
 }
 
 func TestABlindWriteOfALongValueIsAPatchUntilItKeepsLosing(t *testing.T) {
@@ -58,11 +59,12 @@ func TestABlindWriteOfALongValueIsAPatchUntilItKeepsLosing(t *testing.T) {
 	long := strings.Repeat("x", 50_000)
 	near.set(t, long+"0")
 	far.add(t, long+"far")
-	for range mostLosses {
+	for range 4 {
 		bytes, arrive := far.send(false)
 		require.Less(t, bytes, 200)
 		near.set(t, long+"near")
 		require.True(t, arrive())
+		far.now = far.now.Add(starvation / 4)
 	}
 	bytes, arrive := far.send(false)
 	require.Greater(t, bytes, len(long))

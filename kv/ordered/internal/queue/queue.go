@@ -19,11 +19,11 @@ type Request struct {
 	Outcomes []kv.Outcome
 	Err      error
 
-	next    int     // The first step that has not taken effect.
-	reached int     // The first step that the command in flight does not have.
-	rank    uint64  // As items.Command.Rank.
-	losses  int     // How many of its commands in a row have lost a conflict.
-	slots   []*slot // In its group: one for each key of the steps from next on.
+	next    int       // The first step that has not taken effect.
+	reached int       // The first step that the command in flight does not have.
+	rank    uint64    // As items.Command.Rank.
+	lost    time.Time // When it has made the command that got it that rank.
+	slots   []*slot   // In its group: one for each key of the steps from next on.
 	ended   bool
 }
 
@@ -132,9 +132,11 @@ func (q *Queue) Ready(now time.Time) []*Group {
 	clear(q.waiting[len(stay):])
 	q.waiting, q.seen = stay, len(stay)
 	q.ready = slices.DeleteFunc(q.ready, func(g *Group) bool { return len(g.requests) == 0 })
+	starves := func(r *Request) bool { return r.rank != 0 && now.Sub(r.lost) >= starvation }
 	for _, g := range q.ready {
 		g.closed, g.made = true, now
 		g.shed(now.Add(q.pace.expected()))
+		g.starving = slices.ContainsFunc(g.requests, starves)
 	}
 	return q.ready
 }
