@@ -19,6 +19,8 @@ const (
 	trickleBeats = 128
 	// A shorter absence counts as this long. A single batch would otherwise look like a high rate.
 	shortestAbsence = time.Second
+	// A process that has run for this long is in no crash loop. Its restart may follow a repair.
+	steadyRun = time.Minute
 )
 
 // comeback follows a process from its return until it has caught up. The leader rests for it while four
@@ -35,10 +37,11 @@ const (
 //   - The load is more than a trickle. Callers with short messages can keep an instance open all the time
 //     and fill nothing. The bytes of a single try would then last for many minutes.
 //
-// A restart does not end a comeback. Otherwise a process that crashes again and again would get a first try
-// each time.
+// Only a restart after steadyRun ends a comeback. Otherwise a process that crashes again and again would get
+// a first try each time.
 type comeback struct {
 	underway bool
+	started  time.Duration // The own clock at its last restart, or at the start of the comeback.
 	// moves says that the process has had a feed, or has delivered. The time before shows nothing about its
 	// speed: it may be fetching a snapshot.
 	moves bool
@@ -92,7 +95,11 @@ func newComeback(update int64) comeback {
 
 // restart follows a restart of the process. Its lag counts anew, but a try goes on with the credit that is
 // left, and the wait after a failed try goes on too. Rests that were overdue have failed.
-func (c *comeback) restart(update int64) {
+func (c *comeback) restart(update int64, now time.Duration) {
+	if c.heard-c.started >= steadyRun {
+		c.underway = false
+	}
+	c.started = now
 	if c.speed > 0 && c.throttled > 0 && c.overdue() {
 		c.fail()
 	}
@@ -134,6 +141,7 @@ func (c *comeback) count(delivered, decided, update int64, passed time.Duration,
 	switch {
 	case !tried && c.speed > 0: // Another try begins.
 		c.speed += 2 * update
+		c.need = -update // What it lacked during the wait would make all rests long.
 	case tried && c.speed <= 0:
 		c.fail()
 	}
@@ -157,6 +165,7 @@ func (t *TOB) beginComeback(o *peer) {
 	missed, away := decided-c.decided, now-c.heard
 	if !c.underway {
 		*c = newComeback(int64(t.Limits.Update))
+		c.started = now
 	}
 	c.missed += missed
 	c.away += away

@@ -68,8 +68,17 @@ func TestARestartGivesNoNewTry(t *testing.T) {
 		"it is overdue":        {comeback{speed: lumpBytes, firstLag: 1, throttled: 4}, 5, -shortestWait},
 	} {
 		for range c.restarts {
-			c.back.restart(update)
+			c.back.restart(update, 0)
 		}
 		assert.Equal(t, c.speed, c.back.speed, name)
+	}
+}
+
+// An operator who repairs a thin line restarts the process, too.
+func TestARestartAfterASteadyRunBeginsANewComeback(t *testing.T) {
+	for run, goesOn := range map[time.Duration]bool{7 * time.Second: true, steadyRun: false} {
+		back := comeback{underway: true, speed: -longestWait, started: time.Hour, heard: time.Hour + run}
+		back.restart(1<<20, back.heard+time.Second)
+		assert.Equal(t, goesOn, back.underway, run)
 	}
 }
