@@ -14,8 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/origin"
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/machine"

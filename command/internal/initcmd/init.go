@@ -103,15 +103,18 @@ func await(ctx context.Context, ask founder, state envelope.Founding, note func(
 		case unpermitted < mostUnpermitted:
 			unpermitted++
 		default:
-			return fmt.Errorf("a balancer at --to has turned to another process, or the process has "+
-				"restarted or was called, and so has lost the permission: %s", problem)
+			return fmt.Errorf("the process has restarted or was called, and so has lost the permission, or "+
+				"a balancer at --to has turned to another process: %s", problem)
 		}
 		err := wait.For(ctx, pause)
 		if err == nil {
 			state, err = ask.inTime(ctx, false)
 		}
 		if ctx.Err() != nil {
-			const keeps = "the process keeps the permission until it stops"
+			keeps := "the process keeps the permission until it stops"
+			if unpermitted > 0 {
+				keeps = "the process has lost the permission, unless --to is a balancer"
+			}
 			err := fmt.Errorf("not ready: %w: %s", context.Cause(ctx), cmp.Or(last, problem))
 			return &cli.ResumableError{Err: err, How: keeps}
 		}

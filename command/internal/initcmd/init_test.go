@@ -64,7 +64,8 @@ func TestALostPermissionIsNotGivenAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		restarted := telling(t, envelope.Founding{AwaitsInit: true, Problem: "it waits"})
 		err := await(t.Context(), restarted, envelope.Founding{Problem: "p3 is missing"}, new(notes).add)
-		require.ErrorContains(t, err, "has lost the permission: it waits")
+		require.ErrorContains(t, err, "has lost the permission, or a balancer")
+		require.ErrorContains(t, err, "another process: it waits")
 	})
 }
 
