@@ -153,7 +153,7 @@ func (g *Group) End(result []byte, at tob.Position, err error) (retried bool) {
 	}
 	retried, g.Late = errors.Is(err, items.ErrConflict), errors.Is(err, items.ErrLate)
 	for _, r := range g.requests {
-		if r.rank == 0 {
+		if retried && r.lost.IsZero() {
 			r.lost = g.made
 		}
 		switch {
@@ -180,7 +180,7 @@ func (r *Request) commit(base uint64) {
 			}
 		}
 	}
-	r.next, r.rank = r.reached, 0
+	r.next, r.rank, r.lost = r.reached, 0, time.Time{}
 	if r.next == len(r.Steps) {
 		r.End(nil)
 	}

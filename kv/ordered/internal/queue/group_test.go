@@ -50,8 +50,8 @@ func (s setting) set(t *testing.T, value string) {
 }
 
 func twoSetting() (far, near setting) {
-	shared := &items.State{}
-	return setting{Queue: New(time.Second), state: shared}, setting{Queue: New(time.Second), state: shared}
+	shared, now := &items.State{}, time.Unix(1, 0)
+	return setting{New(time.Second), shared, now}, setting{New(time.Second), shared, now}
 }
 
 func TestABlindWriteOfALongValueIsAPatchUntilItKeepsLosing(t *testing.T) {
@@ -71,6 +71,18 @@ func TestABlindWriteOfALongValueIsAPatchUntilItKeepsLosing(t *testing.T) {
 	near.set(t, long+"near")
 	require.False(t, arrive())
 	require.Equal(t, long+"far", string(far.state.Get("k").Value))
+}
+
+func TestABlindWriteThatHasWaitedForItsTurnIsAPatch(t *testing.T) {
+	far, near := twoSetting()
+	long := strings.Repeat("x", 50_000)
+	near.set(t, long+"0")
+	far.Saw(items.Contest{Rank: 1, Keys: []string{"k"}, Rejected: true}, far.now)
+	far.add(t, long+"far")
+	require.Empty(t, far.Ready(far.now))
+	far.Saw(items.Contest{Rank: 1, Keys: []string{"k"}}, far.now)
+	bytes, _ := far.send(false)
+	require.Less(t, bytes, 200)
 }
 
 func TestABlindWriteIsCheckedOnlyWhileItCanHaveNoDeadline(t *testing.T) {

@@ -22,7 +22,7 @@ type Request struct {
 	next    int       // The first step that has not taken effect.
 	reached int       // The first step that the command in flight does not have.
 	rank    uint64    // As items.Command.Rank.
-	lost    time.Time // When it has made the command that got it that rank.
+	lost    time.Time // When the first of its commands that have lost in a row was made.
 	slots   []*slot   // In its group: one for each key of the steps from next on.
 	ended   bool
 }
@@ -132,7 +132,7 @@ func (q *Queue) Ready(now time.Time) []*Group {
 	clear(q.waiting[len(stay):])
 	q.waiting, q.seen = stay, len(stay)
 	q.ready = slices.DeleteFunc(q.ready, func(g *Group) bool { return len(g.requests) == 0 })
-	starves := func(r *Request) bool { return r.rank != 0 && now.Sub(r.lost) >= starvation }
+	starves := func(r *Request) bool { return !r.lost.IsZero() && now.Sub(r.lost) >= starvation }
 	for _, g := range q.ready {
 		g.closed, g.made = true, now
 		g.shed(now.Add(q.pace.expected()))
