@@ -28,7 +28,7 @@ func (c *Client) Do(command ...any) Reply { return c.Pipeline(command) }
 // Pipeline sends commands without waiting in between. It returns the first error, or else the last reply.
 func (c *Client) Pipeline(commands ...[]any) Reply {
 	conn := c.pool.Get()
-	defer conn.Close()
+	defer conn.Close() //nolint:errcheck // The reply has the error of a broken connection.
 	last := len(commands) - 1
 	for _, command := range commands[:last] {
 		if err := conn.Send(command[0].(string), command[1:]...); err != nil {
