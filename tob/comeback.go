@@ -50,7 +50,6 @@ type comeback struct {
 	speed, need int64
 	trickle     int64 // The last condition holds unless this sum, which is bounded too, is positive.
 	wait        int64 // For another try, after the last one that has failed.
-	spare       int64 // The credit for the UPDATE that a restart cuts off. It is given once.
 	dry         int64 // The bytes that were decided since it has last delivered.
 	lag         int64
 	firstLag    int64 // Its lag when the rests began.
@@ -90,7 +89,7 @@ func (c *comeback) rests(update int64) restParts {
 // newComeback has the credit for a first try. Update is the length of an UPDATE. The process delivers nothing
 // while one arrives, so both sums allow for that. The first one takes longest, on a young connection.
 func newComeback(update int64) comeback {
-	return comeback{underway: true, speed: 3 * update, need: -update, spare: update}
+	return comeback{underway: true, speed: 3 * update, need: -update}
 }
 
 // restart follows a restart of the process. Its lag counts anew, but a try goes on with the credit that is
@@ -104,9 +103,6 @@ func (c *comeback) restart(update int64, now time.Duration) {
 		c.fail()
 	}
 	first := newComeback(update)
-	if c.speed > 0 && c.speed < first.speed {
-		c.speed, c.spare = c.speed+c.spare, 0
-	}
 	c.speed, c.need = min(c.speed, first.speed), first.need
 	c.moves, c.next, c.dry, c.throttled = false, 0, 0, 0
 }

@@ -57,17 +57,15 @@ func TestTheRestsForOneComebackEnd(t *testing.T) {
 func TestARestartGivesNoNewTry(t *testing.T) {
 	const update = 1 << 20
 	for name, c := range map[string]struct {
-		back     comeback
-		restarts int
-		speed    int64
+		back  comeback
+		speed int64
 	}{
-		"it has gained":        {comeback{speed: lumpBytes, spare: update}, 5, 3 * update},
-		"its try has begun":    {comeback{speed: update, spare: update}, 1, 2 * update},
-		"it crashes in a loop": {comeback{speed: update, spare: update}, 5, 2 * update},
-		"its try has failed":   {comeback{speed: -1, spare: update}, 5, -1},
-		"it is overdue":        {comeback{speed: lumpBytes, firstLag: 1, throttled: 4}, 5, -shortestWait},
+		"it has gained":      {comeback{speed: lumpBytes}, 3 * update},
+		"its try has begun":  {comeback{speed: update}, update},
+		"its try has failed": {comeback{speed: -1}, -1},
+		"it is overdue":      {comeback{speed: lumpBytes, firstLag: 1, throttled: 4}, -shortestWait},
 	} {
-		for range c.restarts {
+		for range 5 {
 			c.back.restart(update, 0)
 		}
 		assert.Equal(t, c.speed, c.back.speed, name)
