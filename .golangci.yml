@@ -297,6 +297,7 @@ linters:
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.
             - "!${config-path}/internal/harness/closing/*.go" # Only tests, which open each public type.
+            - "!${config-path}/internal/harness/comeback/*_test.go" # Reads the log of a leader.
             - "!${config-path}/internal/span/*_test.go" # Gives a server its logger.
             - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.

@@ -86,7 +86,7 @@ func (p *kvProcesses) load(clients int, processes ...int) *kvLoad {
 	})
 	var at []*redis.Client
 	for _, id := range processes {
-		client := redisClient(p.redis[id-1], "")
+		client := redisClient(p.redis[id-1])
 		p.t.Cleanup(func() { _ = client.Close() }) // Nothing is left to be done with it.
 		at = append(at, client)
 	}
@@ -160,7 +160,7 @@ func (l *kvLoad) check(p *kvProcesses, processes ...int) {
 	l.stop()
 	l.ended.Wait()
 	for _, id := range processes {
-		client := redisClient(p.redis[id-1], "")
+		client := redisClient(p.redis[id-1])
 		for k := range kvKeys {
 			key := fmt.Sprint("k", k)
 			o := porcupine.Operation{
@@ -230,7 +230,7 @@ func TestKVMembers(t *testing.T) {
 	for _, id := range []int{1, 4, 5} {
 		p.start(id)
 	}
-	client := redisClient(p.redis[4], "")
+	client := redisClient(p.redis[4])
 	defer client.Close()
 	for k := range kvKeys {
 		require.NoError(t, client.Append(t.Context(), fmt.Sprint("k", k), "x").Err())
@@ -289,7 +289,7 @@ func (p *kvProcesses) parts(at int) (parts []string) {
 
 // set sets a key at a process.
 func (p *kvProcesses) set(at int) error {
-	client := redisClient(p.redis[at-1], "")
+	client := redisClient(p.redis[at-1])
 	defer client.Close()
 	return client.Set(p.t.Context(), "a key", "v", 0).Err()
 }
@@ -316,9 +316,9 @@ func TestKVLostDirectory(t *testing.T) {
 }
 
 // redisClient is a client of one process, which does not retry.
-func redisClient(address, password string) *redis.Client {
+func redisClient(address string) *redis.Client {
 	return redis.NewClient(&redis.Options{
-		Addr: address, Password: password, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
+		Addr: address, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
 		DialerRetries: 1, ReadTimeout: 12 * time.Second,
 	})
 }

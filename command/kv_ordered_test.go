@@ -35,7 +35,7 @@ func (p *kvProcesses) openBank(at ...int) *bank {
 	var clients sync.WaitGroup
 	for _, id := range append(at, at...) {
 		clients.Go(func() {
-			client := redisClient(p.redis[id-1], "")
+			client := redisClient(p.redis[id-1])
 			defer client.Close()
 			for pause := time.Tick(2 * time.Millisecond); ctx.Err() == nil; <-pause {
 				b.transfer(ctx, client)
@@ -95,7 +95,7 @@ func (b *bank) close(p *kvProcesses, at ...int) {
 	b.t.Helper()
 	b.stop()
 	for _, id := range at {
-		client := redisClient(p.redis[id-1], "")
+		client := redisClient(p.redis[id-1])
 		require.Eventually(b.t, func() bool { return b.audit(b.t.Context(), client) == nil },
 			time.Minute, 10*time.Millisecond)
 		require.NoError(b.t, client.Close())

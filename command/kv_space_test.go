@@ -46,7 +46,7 @@ type space struct {
 }
 
 func (s *space) client(id int) *redis.Client {
-	client := redisClient(s.redis[id-1], "")
+	client := redisClient(s.redis[id-1])
 	s.t.Cleanup(func() { _ = client.Close() }) // Nothing is left to be done with it.
 	return client
 }
