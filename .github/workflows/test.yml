@@ -28,3 +28,4 @@ jobs:
         with:
           go-version: ${{ matrix.go }}
       - run: go test ./...
+      - run: go test ./cmd/paxon-reindex ./examples/pebbled # go.mod hides these from the pattern.

@@ -109,7 +109,7 @@ func requireNoFiles(t *testing.T, dir string) {
 	require.Empty(t, entries, "a failed run leaves nothing")
 }
 
-func TestRun(t *testing.T) {
+func TestRunOfACluster(t *testing.T) {
 	f := newFake(t)
 	config := f.config(t, 1000)
 	for _, earlier := range []string{"3.log", "4.log", "5.log"} {
