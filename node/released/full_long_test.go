@@ -57,6 +57,9 @@ func TestEachDirectoryOpensOnAFullDisk(t *testing.T) {
 		if name == "gap" || name == "saved" {
 			continue // These refuse, as the next test shows.
 		}
+		if name == "segments" {
+			continue // It has only shared memory, and no directory of a process.
+		}
 		t.Run(name, func(t *testing.T) {
 			dirs := directories(t, released.Unpack(t, name))
 			require.NotEmpty(t, dirs)
