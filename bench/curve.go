@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"paxon/bench/internal/journal"
 )
 
 // Curve finds how the latency of each setting depends on its throughput. It raises the rate of an open loop
@@ -13,7 +15,7 @@ import (
 type Curve struct {
 	// Rates are the messages a second to measure, for all settings. Without any, they are found for each
 	// setting: from FirstRate on, each rate is four times the one before, and there are two more near the
-	// end.
+	// end. If FirstRate is too high, the curve begins again at an eighth of what was answered.
 	Rates []float64
 }
 
@@ -21,6 +23,8 @@ const (
 	// FirstRate is where a curve begins, in messages a second.
 	FirstRate = 1000
 	rateStep  = 4
+	// A curve whose first rate is too high begins again so many times below what was answered.
+	stepBack = 8
 
 	// A system keeps up while it delivers this share of the messages that are due, and p99 is at most so many
 	// times that of the first rate.
@@ -45,7 +49,9 @@ func RunCurves(ctx context.Context, config Config, c Curve) (Report, error) {
 			}
 			return r.measure(ctx, 0)
 		}
-		if err := climbAll(bases, func(s Setting) ([]Repetition, error) {
+		// The curves in the journal of an earlier build end at a first rate that was too high.
+		descends, _ := journal.Once(r.journal, "curves descend", func() (bool, error) { return true, nil })
+		if err := climbAll(bases, descends, func(s Setting) ([]Repetition, error) {
 			at := r.add(s)
 			r.progress(at, 0, s)
 			err := r.once(ctx, 0, at)
@@ -73,7 +79,8 @@ type climb struct {
 }
 
 // climbAll finds the rates of all curves, in turn. Measure returns one repetition, or none after a failure.
-func climbAll(bases []Setting, measure func(Setting) ([]Repetition, error)) error {
+// With descends, a curve whose first rate is too high begins again.
+func climbAll(bases []Setting, descends bool, measure func(Setting) ([]Repetition, error)) error {
 	climbs := make([]climb, len(bases))
 	for i, s := range bases {
 		climbs[i] = climb{base: s, next: FirstRate}
@@ -92,9 +99,14 @@ func climbAll(bases []Setting, measure func(Setting) ([]Repetition, error)) erro
 			if err != nil {
 				return err
 			}
-			if c.next = 0; len(got) > 0 { // A failure ends the curve.
-				c.next = s.Rate
-				c.goOn(got[0])
+			if len(got) == 0 { // A failure ends the curve.
+				c.next = 0
+				continue
+			}
+			c.goOn(got[0])
+			lower := max(1, math.Floor(got[0].PerSecond/stepBack))
+			if descends && c.good == 0 && lower < s.Rate {
+				*c = climb{base: c.base, next: lower}
 			}
 		}
 	}
@@ -102,7 +114,7 @@ func climbAll(bases []Setting, measure func(Setting) ([]Repetition, error)) erro
 	for _, c := range climbs {
 		for _, factor := range []float64{1.6, 2.5} {
 			s := c.base
-			if s.Rate = c.good * factor; s.Rate == 0 || s.Rate > MaxRate {
+			if s.Rate = math.Round(c.good * factor); s.Rate == 0 || s.Rate > MaxRate {
 				continue
 			}
 			if _, err := measure(s); err != nil {

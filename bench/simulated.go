@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -76,32 +75,6 @@ func (s Simulation) Run(ctx context.Context, config Config) (Prediction, error) 
 	return Prediction{points: p.points, costs: p.costs, roundTrips: p.run.roundTrips()}, err
 }
 
-// costsFile has the costs that a file gives. The others are 0, which no file can give.
-type costsFile model.Costs
-
-// Check implements the interface of node.ReadFile. The bound keeps sums of costs from an overflow.
-func (f costsFile) Check() (err error) {
-	(*model.Costs)(&f).Each(func(key string, cost *time.Duration) {
-		if err == nil && *cost > time.Second {
-			err = &node.ConfigError{Key: key, Came: cost.String(), Expected: "at most 1s"}
-		}
-	})
-	return err
-}
-
-// readCosts returns the default costs, with those of a file in their place unless the path is "".
-func readCosts(path string) (model.Costs, error) {
-	costs := model.Default()
-	if path == "" {
-		return costs, nil
-	}
-	file, err := node.ReadFile[costsFile](path, "a file of costs")
-	given := map[string]time.Duration{}
-	(*model.Costs)(&file).Each(func(key string, cost *time.Duration) { given[key] = *cost })
-	costs.Each(func(key string, cost *time.Duration) { *cost = cmp.Or(given[key], *cost) })
-	return costs, err
-}
-
 // predictor is what Simulation.Run does.
 type predictor struct {
 	Simulation
@@ -114,7 +87,7 @@ func (p *predictor) predictAll(ctx context.Context) error {
 	settings := p.run.settings
 	if p.Curve != nil {
 		if len(p.Curve.Rates) == 0 {
-			return climbAll(settings, func(s Setting) ([]Repetition, error) {
+			return climbAll(settings, true, func(s Setting) ([]Repetition, error) {
 				point, err := p.predict(ctx, s, 0)
 				return []Repetition{point.repetition()}, err
 			})

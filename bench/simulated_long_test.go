@@ -87,13 +87,15 @@ func TestEveryVariantIsSimulated(t *testing.T) {
 		}
 		settings := Dimensions{
 			Processes: []int{n}, Variants: []string{e.Name}, Fsync: []bool{true}, Sizes: []int{128},
-			Outstandings: []int{8},
+			Outstandings: []int{1, 64, 1024, 8192}, // The default loads of the command.
 		}.Settings()
-		config := simulatedConfig(settings[0])
+		config := simulatedConfig(settings...)
 		config.WarmUp, config.Duration = 5*time.Millisecond, 20*time.Millisecond
-		got := predictOne(t, Simulation{}, config)
-		assert.Greater(t, got.PerSecond, 500., e.Name)
-		assert.False(t, got.LeaderChanged, e.Name)
+		p, err := Simulation{}.Run(t.Context(), config)
+		require.NoError(t, err, e.Name)
+		require.Equal(t, len(settings), p.Len(), e.Name)
+		assert.Greater(t, p.points[1].PerSecond, 500., e.Name)
+		assert.False(t, p.points[1].LeaderChanged, e.Name)
 	}
 }
 

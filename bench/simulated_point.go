@@ -147,18 +147,19 @@ func (t *trial) ends(d time.Duration, fixed bool, effort uint64, turns int64) fu
 	}
 }
 
-// pass counts the answers anew until a condition holds. A closed loop gets its answers in bursts, so it goes
-// on until they are a multiple of the messages in flight (B2).
+// pass counts the answers anew until a condition holds. Answers come in bursts, so it goes on to the end of
+// the next one. In a closed loop, the answers are then a multiple of the messages in flight (B2).
 func (t *trial) pass(ctx context.Context, until func() bool) error {
 	t.answers = 0
 	t.latencies.Reset()
-	if err := t.cluster.Run(ctx, until); err != nil || t.inFlight == 0 {
+	if err := t.cluster.Run(ctx, until); err != nil {
 		return err
 	}
-	if t.last == t.cluster.Now() && t.answers%t.inFlight == 0 {
+	burst := max(1, t.inFlight)
+	if t.last == t.cluster.Now() && t.answers%burst == 0 {
 		return nil
 	}
-	whole := (t.answers/t.inFlight + 1) * t.inFlight
+	whole := (t.answers/burst + 1) * burst
 	return t.cluster.Run(ctx, func() bool { return t.answers >= whole })
 }
 
@@ -248,18 +249,27 @@ func (p *predicted) account(before, after []model.Usage, elapsed time.Duration) 
 // limit finds the bottleneck. A busy processor or disk takes more messages at a time, and a link cannot. So a
 // full link comes first.
 func (p *predicted) limit() bottleneck {
+	if link := p.busiest(uplink, downlink); link.Share >= fullShare {
+		return link
+	}
 	if p.Rate > 0 && !p.fallsBehind() {
 		return bottleneck{Resource: offeredRate}
 	}
-	for _, resources := range [][]string{{uplink, downlink}, {processor}, {disk}} {
-		if most := p.busiest(resources...); most.Share >= fullShare {
+	for _, resource := range []string{processor, disk} {
+		if most := p.busiest(resource); most.Share >= fullShare {
 			return most
 		}
 	}
 	return bottleneck{Resource: roundTrips}
 }
 
-func (p *predicted) fallsBehind() bool { return !keptUp(float64(p.Messages), p.Rate*p.Elapsed) }
+// fallsBehind reports whether the queue of an open loop grows. Just above the rate of a link it grows so
+// slowly that the count of answers does not tell, but that link never rests.
+func (p *predicted) fallsBehind() bool {
+	const restless = 0.999
+	neverRests := p.Rate > 0 && p.busiest(uplink, downlink).Share >= restless
+	return neverRests || !keptUp(float64(p.Messages), p.Rate*p.Elapsed)
+}
 
 // busiest finds the process that has one of some resources most in use.
 func (p *predicted) busiest(resources ...string) (most bottleneck) {

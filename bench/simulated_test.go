@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/bench/internal/model"
 	"paxon/bench/plot"
 )
 
@@ -148,4 +149,38 @@ func TestAChangeOfLeaderInTheWarmUpIsTold(t *testing.T) {
 	tables, caption := said(t, p)
 	assert.Contains(t, tables, "the leader changed under the load")
 	assert.Contains(t, caption, "the leader changed under the load")
+}
+
+// The answers of an overloaded leader come in batches of a megabyte, which a fixed time would cut anywhere.
+func TestAnOverloadedOpenLoopHasTheRateOfItsLink(t *testing.T) {
+	s := Setting{Processes: 5, Bandwidth: 10e6, Size: 4096, Rate: 1000}
+	assert.InEpsilon(t, 10e6/8/4/4096, predictOne(t, Simulation{}, simulatedConfig(s)).PerSecond, 0.02)
+}
+
+func TestALinkThatIsJustFullIsTheBottleneck(t *testing.T) {
+	s := Setting{Processes: 5, Bandwidth: 10e6, Size: 1024, Rate: 312}
+	got := predictOne(t, Simulation{FixedDuration: true}, simulatedConfig(s))
+	assert.Equal(t, "p1 uplink, 100 %", got.verdict())
+	assert.True(t, got.fallsBehind())
+}
+
+func TestACostMayBeZero(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "costs.yaml")
+	require.NoError(t, os.WriteFile(path, []byte("hop: 0s\nfsync: 2 ms\n"), 0o600))
+	want := model.Default()
+	want.Hop, want.Fsync = 0, 2*time.Millisecond
+	got, err := readCosts(path)
+	require.NoError(t, err)
+	assert.Equal(t, want, got)
+
+	require.NoError(t, os.WriteFile(path, []byte("hop: 0s\nfsync: -1ms\n"), 0o600))
+	_, err = readCosts(path)
+	require.ErrorContains(t, err, ":2: fsync: -1ms: expected a time with its unit, from 0s to 1s")
+}
+
+// A long iteration has writes that leave late. The answer of a shared disk must not overtake them.
+func TestSharedDisksAnswerWithinTheEventLoop(t *testing.T) {
+	c := brief(Setting{Processes: 3, Variant: "fall+summer", Fsync: true, Size: 128, Outstanding: 8192})
+	c.WarmUp, c.Duration = 100*time.Millisecond, 300*time.Millisecond
+	assert.Positive(t, predictOne(t, Simulation{FixedWarmUp: true, FixedDuration: true}, c).PerSecond)
 }

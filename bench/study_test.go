@@ -37,3 +37,21 @@ func TestADrawnCurveAllowsForChance(t *testing.T) {
 	}
 	require.Len(t, r.pictures()["curve"].Lines[0].Points, 3)
 }
+
+// ratesOf returns those that a curve tries on a cluster that answers at most so many messages a second.
+func ratesOf(t *testing.T, most float64, descends bool) (rates []float64) {
+	t.Helper()
+	require.NoError(t, climbAll([]Setting{{}}, descends, func(s Setting) ([]Repetition, error) {
+		rates = append(rates, s.Rate)
+		answered := min(s.Rate, most)
+		return []Repetition{{Messages: int64(100 * answered), Elapsed: 100, PerSecond: answered}}, nil
+	}))
+	return rates
+}
+
+func TestACurveOfASlowClusterBeginsAgainLower(t *testing.T) {
+	require.Equal(t, []float64{1000, 9, 36, 144, 58, 90}, ratesOf(t, 76, true))
+	require.Equal(t, []float64{1000, 1}, ratesOf(t, 0.1, true))
+	require.Equal(t, []float64{1000, 4000, 1600, 2500}, ratesOf(t, 2000, true))
+	require.Equal(t, []float64{1000}, ratesOf(t, 76, false), "as in the journals of earlier builds")
+}

@@ -16,7 +16,7 @@ func TestSimulationMistakes(t *testing.T) {
 		"--costs without --simulated":       {"--costs", "costs.yaml"},
 		"--arrivals without --rate":         {"--simulated", "--arrivals", "even"},
 		"a file of costs that can be read":  {"--simulated", "--costs", "nowhere"},
-		":2: fsync: 1m0s: expected at most": {"--simulated", "--costs", saved(t, "hop: 1ms\nfsync: 1m\n")},
+		":2: fsync: 1m: expected a time":    {"--simulated", "--costs", saved(t, "hop: 1ms\nfsync: 1m\n")},
 		"fsink":                             {"--simulated", "--costs", saved(t, "fsink: 1ms\n")},
 		"its shared disks are in none": {
 			"--simulated", "--variant", "summer", "--rtt", saved(t, "a,b,1\n"),

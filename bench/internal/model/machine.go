@@ -57,6 +57,9 @@ func (m *machine) build(h *sim.Host) sim.Actor {
 	offer.Net, offer.Clock, offer.Store, offer.History = m, m, &m.store, history{h.History, m}
 	offer.Signer, offer.Rows, offer.Deliver = signer{offer.Signer, m}, &m.row, m.deliver
 	offer.Healthy, offer.Suspects = nil, nil
+	if shared, has := offer.Disks.(worldDisks); has {
+		offer.Disks, offer.Memory = disks{shared, m}, memory{offer.Memory, m}
+	}
 	offer.LeaderChanged = func() { c.changes++ }
 	if c.config.Plain == nil {
 		offer.Ordered = func(process.ID) bool { return true }
@@ -71,8 +74,8 @@ func (m *machine) Start() { m.post(m.parts.Start) }
 // Receive implements sim.Actor. No packet takes the links of the world.
 func (*machine) Receive(process.ID, retransmit.Packet) {}
 
-// Turn implements sim.Actor. The world calls it when a shared disk or the history has answered.
-func (m *machine) Turn() { m.post(func() {}) }
+// Turn implements sim.Actor. Each answer of the world is mail, and its iteration has a turn.
+func (*machine) Turn() {}
 
 // Now implements process.Monotonic.
 func (m *machine) Now() time.Duration { return m.world.Now() }

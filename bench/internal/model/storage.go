@@ -150,6 +150,13 @@ func (h history) Stored(from register.Instance, yield func(register.Instance, re
 	})
 }
 
+// Read implements tob.History.
+func (h history) Read(from register.Instance, maxBytes int, done func(batches []register.Value)) {
+	h.History.Read(from, maxBytes, func(batches []register.Value) {
+		h.machine.post(func() { done(batches) })
+	})
+}
+
 // Force implements tob.History.
 func (h history) Force(done func()) {
 	h.History.Force(func() {}) // It takes no time there.

@@ -112,19 +112,11 @@ func (o *Options) planDelays() error {
 			d.Processes = []int{min(len(places), peerProcesses)}
 		}
 	}
-	for _, n := range o.Dimensions.Processes {
-		if n > len(places) && !o.Simulated {
-			return cli.Usagef("--processes %d: expected at most the %d places in %s", n, len(places), o.RTT)
-		}
-	}
 	if err := o.refuseDisks(); err != nil {
 		return err
 	}
-	o.Bench.RoundTrip = o.RoundTrips.RoundTrip
-	if o.Simulated { // Further processes go round the places again.
-		o.Bench.RoundTrip = func(a, b int) time.Duration {
-			return o.RoundTrips.RoundTrip(a%len(places), b%len(places))
-		}
+	o.Bench.RoundTrip = func(a, b int) time.Duration { // Further processes go round the places again.
+		return o.RoundTrips.RoundTrip(a%len(places), b%len(places))
 	}
 	if !o.given("warm-up") {
 		o.Bench.WarmUp = max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest())
