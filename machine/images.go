@@ -12,12 +12,13 @@ import (
 //
 // A field may be a number, a string of any bytes, a time, a type with MarshalBinary and UnmarshalBinary, or a
 // slice, map, pointer or struct of such values. A type with only MarshalText or MarshalBinary is stored as if
-// it lacked that method. Locks, and unexported channels and functions, are left out.
+// it lacked that method. Locks are left out. So are the unexported channels and functions of the struct
+// itself, and of the structs that it has by value, because a restore leaves those in place.
 //
 // The snapshot fails for a value that would come back changed or not at all. Its error names the field, and
-// the replica keeps its history. Examples are an unexported field, an int or a struct in an interface, two
-// pointers to one value, a time in a named zone as a key, and a field whose name a later field has too.
-// These tags lift a refusal:
+// the replica keeps its history. Examples are any other unexported field, an int or a struct in an
+// interface, two pointers to one value, a time in a named zone as a key, and a field whose name a later field
+// has too. These tags lift a refusal:
 //
 //	`msgpack:"-"`            the field is not stored
 //	`msgpack:",exported"`    the unexported fields within the field are not stored
@@ -33,15 +34,20 @@ import (
 // bytes before they are written, that snapshot fails, and the process copies them for all later ones.
 func StructImage[S any](state *S) Image { return imaging.OfStruct(state) }
 
-// RestoreStruct replaces the stored fields of a struct by those of a StructImage. It leaves locks, channels,
-// functions and fields with the tag `msgpack:"-"` as they are. It also reads a struct that encoding/gob has
-// written, so a program can change over. It takes no byte of r beyond the image, so r should have a buffer,
-// as the reader that a machine gets has.
+// RestoreStruct replaces the stored fields of a struct by those of a StructImage. It leaves the struct's own
+// locks, channels, functions and fields with the tag `msgpack:"-"` as they are. Behind a pointer, or in a map
+// or a slice, such fields are zero afterwards. It also reads a struct that encoding/gob has written, so a
+// program can change over. It takes no byte of r beyond the image, so r should have a buffer, as the reader
+// that a machine gets has.
 //
-// The types may have gained or lost fields since the image. An added field is zero, but an added map of the
-// struct itself, or of a struct within it, is empty. RestoreStruct fails for a number that no longer fits its
-// type, for an unexported field, and for a field that is renamed without a tag for its old name. A build that
-// removes one field and adds another must declare the first: _ struct{} `msgpack:"Old"`.
+// The types may have changed since the image. An added field gets the value that it has in a new machine:
+// the one it had when StructImage or RestoreStruct first saw this struct. In the values of a map or a slice,
+// and after an image of gob, it is zero. An added map of the struct itself, or of a struct within it, is
+// empty instead of nil.
+//
+// RestoreStruct fails for a stored value that no field takes, unless that value is zero. So a renamed field
+// needs a tag with its old name, and a removed one a declaration: _ struct{} `msgpack:"Old"`. It also fails
+// for a value that no longer fits its type, and for an unexported field.
 func RestoreStruct[S any](state *S, r io.Reader) error { return imaging.RestoreStruct(state, r) }
 
 // ErrOtherImage says that RestoreStruct has met a snapshot of neither StructImage nor encoding/gob. The

@@ -50,8 +50,6 @@ type (
 	cached struct {
 		sync.Mutex
 		Balance int
-		changed chan bool
-		notify  func()
 		exempt  int `msgpack:"-"`
 		Any     any
 	}
@@ -95,7 +93,7 @@ func TestOtherValuesKeepTheirImages(t *testing.T) {
 	comesBack(t, struct{ Sum big.Int }{*big.NewInt(7)})
 	comesBack(t, struct{ Err error }{errors.New("no")})
 	comesBack[any](t, map[string]any{"a": []any{1.5, "b", true, nil}})
-	busy := &cached{Balance: 1, changed: make(chan bool), notify: func() {}, exempt: 1, Any: int8(2)}
+	busy := &cached{Balance: 1, exempt: 1, Any: int8(2)}
 	assert.Equal(t, &cached{Balance: 1, Any: int8(2)}, valueOf[*cached](t, imageOf(busy)))
 
 	sum, nested := big.NewInt(7), newTree(newTree(nil))

@@ -59,8 +59,8 @@ func TestEachRefusalOfAChangedTypeLeadsToABuildThatOpens(t *testing.T) {
 		return ""
 	}), "receive")
 	d.refuses(newSingle(func(*renamed) string { return "" }), "values of machine_test.renamed.Stock, which "+
-		"this build lacks, and none of machine_test.renamed.OnHand: give a renamed field its stored name "+
-		"by a tag such as `msgpack:\"Stock\"`")
+		"this build lacks: if a later build has written it, start that build; give a renamed field its "+
+		"stored name by a tag such as `msgpack:\"Stock\"`")
 	d.refuses(newSingle(func(*narrowed) string { return "" }),
 		"machine_test.narrowed.Stock is 40000, which does not fit its type int16")
 	d.answers(newSingle(func(v *replaced) string { return fmt.Sprint(v.OnHand) }), "get", "0")
@@ -126,20 +126,11 @@ type pair struct {
 func (p *pair) EncodeMsgpack(e *msgpack.Encoder) error { return e.EncodeMulti(p.cents, p.currency) }
 func (p *pair) DecodeMsgpack(d *msgpack.Decoder) error { return d.DecodeMulti(&p.cents, &p.currency) }
 
-func TestAddedAndRemovedFieldsOpen(t *testing.T) {
+func TestAChangeThatLosesNoValueOpens(t *testing.T) {
 	type grown struct {
 		Stock, Sold int
 		Fees        big.Int
 		Since       time.Time
-	}
-	type noted struct {
-		Stock int
-		Note  string `msgpack:",omitempty"`
-	}
-	type nicknamed struct {
-		Stock int
-		Note  string `msgpack:",omitempty"`
-		Nick  string
 	}
 	type exempted struct {
 		Stock int `msgpack:"-"`
@@ -149,10 +140,8 @@ func TestAddedAndRemovedFieldsOpen(t *testing.T) {
 		OnHand int `msgpack:"OnHand,alias:Stock"`
 	}
 	opensAs(t, Stocked{5}, grown{Stock: 5})
-	opensAs(t, grown{Stock: 5, Sold: 1}, Stocked{5})
-	opensAs(t, struct{ Stock, Sold int }{5, 1}, noted{Stock: 5})
-	opensAs(t, []nicknamed{{Nick: "b"}, {Stock: 5}}, []noted{{}, {Stock: 5}})
-	opensAs(t, nicknamed{Stock: 5, Nick: "b"}, noted{Stock: 5})
+	opensAs(t, grown{Stock: 5}, Stocked{5})
+	isRefusedAs[Stocked](t, grown{Stock: 5, Sold: 1}, "Stocked.Sold, which this build lacks")
 	opensAs(t, Stocked{5}, exempted{})
 	opensAs(t, Stocked{5}, aliased{5})
 	opensAs(t, Stocked{}, struct{ OnHand int }{})
@@ -245,7 +234,12 @@ func (e earlier) fill(v reflect.Value) {
 	}
 }
 
-// isKept reports whether each field that the present type still has is as it was.
+// isZeros reports whether a removed list looks like an array that is zero.
+func isZeros(list reflect.Value) bool {
+	return list.IsZero() || list.Index(0).IsZero() && list.Index(1).IsZero()
+}
+
+// isKept reports whether the present type has each value as it was.
 func isKept(was, is reflect.Value) bool {
 	switch kind := was.Kind(); {
 	case was.IsZero() && is.IsZero():
@@ -259,7 +253,8 @@ func isKept(was, is reflect.Value) bool {
 		return was.Len() == is.Len() && isKept(was.MapIndex(key), is.MapIndex(key))
 	case kind == reflect.Struct:
 		for f, field := range was.Fields() {
-			if now := f.Tag.Get("now"); now != "" && !isKept(field, is.FieldByName(now)) {
+			now := f.Tag.Get("now")
+			if now == "" && !isZeros(field) || now != "" && !isKept(field, is.FieldByName(now)) {
 				return false
 			}
 		}
@@ -290,7 +285,7 @@ func TestADrawnChangeOfATypeOpensOrIsRefused(t *testing.T) {
 			continue
 		}
 		refused++
-		require.True(t, e.renames || e.widens || e.adds && e.removes, "seed %d: %v", seed, err)
+		require.True(t, e.renames || e.widens || e.removes, "seed %d: %v", seed, err)
 	}
 	require.Greater(t, min(opened, refused), 400)
 }

@@ -77,6 +77,7 @@ func TestALocalTimeKeepsItsOffset(t *testing.T) {
 func TestAZoneFollowsItsFieldIntoTheNextBuild(t *testing.T) {
 	type before struct{ Gone, Due time.Time }
 	type after struct {
+		_        struct{}  `msgpack:"Gone"`
 		Deadline time.Time `msgpack:"Deadline,alias:Due"`
 	}
 	back, err := readAs[after](t, before{inPlusTwo(), inPlusTwo()})

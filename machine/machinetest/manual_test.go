@@ -2,6 +2,8 @@ package machinetest_test
 
 import (
 	"bytes"
+	"cmp"
+	"container/heap"
 	"io"
 	"os"
 	"regexp"
@@ -48,7 +50,68 @@ func TestRegistry(t *testing.T) {
 	}
 }
 
-// TestTheManualShowsThisFile compares the registry of the manual, and its test, with the code above.
+// queue hands out its jobs by their priorities.
+type queue struct {
+	Priorities map[string]int
+	ready      *names `msgpack:"-"` // A heap of the keys.
+}
+
+func (m *queue) Restore(r io.Reader) error {
+	err := machine.RestoreStruct(m, r)
+	m.ready = &names{less: m.before}
+	for name := range m.Priorities {
+		heap.Push(m.ready, name)
+	}
+	return err
+}
+
+// before breaks ties by the name, so that the order of the pushes does not matter.
+func (m *queue) before(a, b string) bool {
+	return cmp.Or(cmp.Compare(m.Priorities[a], m.Priorities[b]), cmp.Compare(a, b)) < 0
+}
+
+func (m *queue) Snapshot() (machine.Snapshot, error) { return machine.StructImage(m), nil }
+
+// Apply adds a job whose priority is the length of its name. The empty command takes the first job.
+func (m *queue) Apply(c machine.Command) []byte {
+	name := string(c.Bytes)
+	if name == "" && m.ready.Len() > 0 {
+		name, _ = heap.Pop(m.ready).(string)
+		delete(m.Priorities, name)
+	} else if name != "" && m.Priorities[name] == 0 {
+		m.Priorities[name] = len(name)
+		heap.Push(m.ready, name)
+	}
+	return []byte(name)
+}
+
+type names struct {
+	items []string
+	less  func(a, b string) bool
+}
+
+func (h *names) Len() int           { return len(h.items) }
+func (h *names) Less(i, j int) bool { return h.less(h.items[i], h.items[j]) }
+func (h *names) Swap(i, j int)      { h.items[i], h.items[j] = h.items[j], h.items[i] }
+func (h *names) Push(name any)      { h.items = append(h.items, name.(string)) }
+
+func (h *names) Pop() any {
+	last := h.items[len(h.items)-1]
+	h.items = h.items[:len(h.items)-1]
+	return last
+}
+
+func TestAHeapBesideAMapComesBack(t *testing.T) {
+	empty := func() machine.Machine {
+		m := &queue{Priorities: map[string]int{}}
+		m.ready = &names{less: m.before}
+		return m
+	}
+	commands := [][]byte{[]byte("bb"), []byte("c"), []byte("aa"), []byte("d"), {}, {}, {}}
+	require.NoError(t, machinetest.CheckMachine(empty, commands))
+}
+
+// TestTheManualShowsThisFile compares the machines of the manual, and its test, with the code above.
 func TestTheManualShowsThisFile(t *testing.T) {
 	page, err := os.ReadFile("../../docs/machines.md")
 	require.NoError(t, err)
@@ -56,7 +119,7 @@ func TestTheManualShowsThisFile(t *testing.T) {
 	require.NoError(t, err)
 	section := regexp.MustCompile(`(?s)\n## A larger state\n.*?\n### Convert `).Find(page)
 	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(section, -1)
-	require.Len(t, blocks, 2)
+	require.Len(t, blocks, 3)
 	for _, block := range blocks {
 		require.Contains(t, string(source), string(block[1]))
 	}

@@ -7,7 +7,6 @@ import (
 	"io"
 	"reflect"
 	"slices"
-	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
@@ -55,7 +54,7 @@ func carrierOf(t reflect.Type) (c carrier) {
 
 func placeIn(t reflect.Type, depth int) (c carrier) {
 	switch kind := t.Kind(); {
-	case pointedTo(t) == reflect.TypeFor[time.Time](), kind == reflect.Interface && t.NumMethod() == 0:
+	case isTime(pointedTo(t)), kind == reflect.Interface && t.NumMethod() == 0:
 		c.size = timeBytes
 	case depth > cycleDepth, hasOwnEncoding(pointedTo(t)):
 	case kind == reflect.Struct:

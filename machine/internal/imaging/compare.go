@@ -8,7 +8,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"time"
 )
 
 // Embedding and tags can make the library lose a field without an error. So an image decodes each value of
@@ -19,10 +18,6 @@ type suspect struct {
 	at          site
 	why, remedy string
 	spreads     bool // The field can also spoil the values of other fields.
-}
-
-func siteOf(owner reflect.Type, f reflect.StructField) site {
-	return site{f.Type, owner.String() + "." + f.Name}
 }
 
 // suspectsIn returns the suspects among the fields of a struct.
@@ -75,7 +70,7 @@ func shadowedIn(t reflect.Type, s slot, nested []slot) suspect {
 // mayLookEmpty reports whether the option omitempty can drop a value of a type that is not zero. For example,
 // the library takes each netip.Addr for empty, because that struct exports no field.
 func mayLookEmpty(t reflect.Type) bool {
-	if t == reflect.TypeFor[time.Time]() {
+	if isTime(t) {
 		return false
 	}
 	coded := t.Kind() == reflect.Struct && encodesItself(t)
@@ -100,7 +95,7 @@ type form struct {
 type difference struct{ path []site }
 
 // comparer returns the comparer for the planned types, or nil if they need none.
-func (c *copier) comparer() *comparer {
+func (c *checker) comparer() *comparer {
 	if !c.compares {
 		return nil
 	}

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"math/big"
 	"math/rand/v2"
+	"net"
 	"net/netip"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -51,6 +53,115 @@ func TestADrawnStructComesBackEqualOrIsRefused(t *testing.T) {
 	require.Greater(t, cameBack, 200)
 }
 
+// A build changes one field at some depth. It then reads each stored value, or refuses the image.
+func TestADrawnEditOfATypeKeepsEachValueOrIsRefused(t *testing.T) {
+	opened, refused := map[edit]int{}, map[edit]int{}
+	for seed := range uint64(360) {
+		d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0)), made: map[reflect.Type]reflect.Value{}}
+		was, how := reflect.New(d.structType(2)), edit(seed%uint64(edits))
+		d.fill(was.Elem())
+		if d.doomed {
+			continue
+		}
+		is := reflect.New(d.edited(was.Type().Elem(), how))
+		err := imaging.RestoreStruct(is.Interface(), written(t, imaging.OfStruct(was.Interface())))
+		if err != nil {
+			refused[how]++
+			continue
+		}
+		opened[how]++
+		before, after := leavesOf(was), leavesOf(is)
+		require.Subset(t, before, after, "seed %d: %v is now %v", seed, was.Type(), is.Type())
+		if how != declares {
+			require.Subset(t, after, before, "seed %d: %v is now %v", seed, was.Type(), is.Type())
+		}
+	}
+	for how := range edits {
+		require.Positive(t, opened[how], how)
+		require.Equal(t, how != adds && how != declares && how != points, refused[how] > 0, how)
+	}
+}
+
+// edit is what a build does to a field.
+type edit int
+
+const (
+	adds edit = iota
+	removes
+	declares // It removes the field, and says so.
+	renames
+	points
+	retypes
+	edits
+)
+
+// edited changes a field of the struct, or of one that lies within it.
+func (d *drawer) edited(t reflect.Type, how edit) reflect.Type {
+	switch kind := t.Kind(); {
+	case kind == reflect.Pointer:
+		return reflect.PointerTo(d.edited(t.Elem(), how))
+	case kind == reflect.Slice:
+		return reflect.SliceOf(d.edited(t.Elem(), how))
+	case kind == reflect.Map:
+		return reflect.MapOf(t.Key(), d.edited(t.Elem(), how))
+	}
+	fields := slices.Collect(t.Fields())
+	i := d.IntN(len(fields))
+	switch f := &fields[i]; {
+	case hasDrawnStruct(f.Type) && d.IntN(3) > 0:
+		f.Type = d.edited(f.Type, how)
+	case how == adds:
+		fields = append(fields, reflect.StructField{Name: "Added", Type: d.anyType(1)})
+	case how == removes:
+		fields = slices.Delete(fields, i, i+1)
+	case how == declares:
+		f.Tag = `msgpack:"-"`
+	case how == renames:
+		f.Name += "New"
+	case how == points:
+		f.Type = reflect.PointerTo(f.Type)
+	case slices.Contains([]string{"[]uint8", "net.IP", "netip.Addr", "*big.Int"}, f.Type.String()):
+		f.Type = d.typeOfOne(0, time.Time{}, []int{}) // Bytes name no type, so each type of bytes reads them.
+	default:
+		f.Type = d.typeOfOne(0, int8(0), uint8(0), float32(0), false, "", time.Time{}, netip.Addr{},
+			netip.AddrPort{}, []int{}, map[string]int{}, point{})
+	}
+	return reflect.StructOf(fields)
+}
+
+func hasDrawnStruct(t reflect.Type) bool {
+	kind := t.Kind()
+	refers := kind == reflect.Pointer || kind == reflect.Slice || kind == reflect.Map
+	return t.Name() == "" && (kind == reflect.Struct || refers && hasDrawnStruct(t.Elem()))
+}
+
+// leavesOf returns the text of each part of a value that is not zero, by its path.
+func leavesOf(v reflect.Value) map[string]string {
+	leaves := map[string]string{}
+	var walk func(v reflect.Value, path string)
+	walk = func(v reflect.Value, path string) {
+		switch kind := v.Kind(); {
+		case !v.IsValid() || v.IsZero():
+		case kind == reflect.Pointer, kind == reflect.Interface:
+			walk(v.Elem(), path)
+		case kind == reflect.Struct && (v.NumField() == 0 || v.Type().Field(0).IsExported()):
+			for f, field := range v.Fields() {
+				walk(field, path+"."+f.Name)
+			}
+		case kind == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 && v.Type().Name() == "":
+			walk(reflect.ValueOf(string(v.Bytes())), path)
+		case kind == reflect.Map, kind == reflect.Slice && v.Type().Name() == "":
+			for key, element := range v.Seq2() {
+				walk(element, fmt.Sprint(path, ".", key))
+			}
+		default:
+			leaves[path] = fmt.Sprint(v)
+		}
+	}
+	walk(v, "")
+	return leaves
+}
+
 // drawer draws types and values.
 type drawer struct {
 	*rand.Rand
@@ -78,7 +189,7 @@ func (d *drawer) anyType(depth int) reflect.Type {
 	switch choice := d.IntN(10); {
 	case depth == 0 || choice < 3:
 		return d.typeOfOne(0, uint8(0), 0.0, false, "", []byte{}, time.Time{}, netip.Addr{}, new(0), new(""),
-			new(big.Int), Secret(""), status(0), point{}, in[any]{})
+			new(big.Int), Secret(""), status(0), point{}, in[any]{}, net.IP{})
 	case choice < 6:
 		key := d.typeOfOne("", "", 0, uint8(0), Secret(""), time.Time{}, [2]int{}, netip.Addr{})
 		return reflect.MapOf(key, d.anyType(depth-1))
@@ -101,6 +212,8 @@ func (d *drawer) fill(v reflect.Value) {
 		*p = time.Unix(int64(n), 1).In([]*time.Location{time.UTC, time.FixedZone("", 7200)}[n%2])
 	case *netip.Addr:
 		*p = netip.AddrFrom4([4]byte{10, byte(n)})
+	case *net.IP:
+		*p = net.IPv4(10, 0, 0, byte(n))[n%2*12:]
 	case *big.Int:
 		p.SetInt64(int64(n + 1))
 	case *in[any]:

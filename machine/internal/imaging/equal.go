@@ -25,6 +25,11 @@ func isEquivalent(was, is reflect.Value) bool {
 	}
 }
 
+// isSame reports whether two addressable values have no difference at all.
+func isSame(a, b reflect.Value) bool {
+	return reflect.DeepEqual(a.Addr().Interface(), b.Addr().Interface())
+}
+
 // callsEqual reports whether a type has its own method Equal, and each of two values accepts the other.
 func callsEqual(a, b reflect.Value) bool {
 	if !a.CanInterface() || !declaresEqual(a.Type()) {
@@ -76,6 +81,15 @@ func accepts(receiver, argument reflect.Value) bool {
 func succeeds(test func() bool) bool {
 	defer func() { _ = recover() }()
 	return test()
+}
+
+// altered returns a shallow copy of a value that cannot be set, after a change.
+func altered(v reflect.Value, change plan) reflect.Value {
+	copied := addressable(v)
+	if change != nil {
+		change(copied)
+	}
+	return copied
 }
 
 // addressable returns a shallow copy of a value, which has the methods of the pointer.

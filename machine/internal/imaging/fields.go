@@ -65,6 +65,11 @@ func isOpaque(t reflect.Type) bool {
 	return len(written) == 0 && len(omitted) > 0
 }
 
+// isSettable reports whether a restore can set a written field, or the fields within it.
+func isSettable(f reflect.StructField) bool {
+	return f.IsExported() || f.Type.Kind() == reflect.Struct && !isCoded(f.Type)
+}
+
 // mayFlatten reports whether the library tries to write the fields of an embedded struct as the outer one's.
 func mayFlatten(f reflect.StructField) bool {
 	tag, base := tagOf(f), pointedTo(f.Type)
@@ -103,23 +108,18 @@ func (s *slot) in(outer reflect.Value) reflect.Value {
 
 // layout is the form of a struct in an image.
 type layout struct {
-	written      []slot           // In their order. A name may occur twice.
-	dropped      []slot           // The option inline leaves out a field whose name is taken.
-	nested       []slot           // Embedded structs that are not flattened, because a name is taken.
-	read         map[string]slot  // Where the value with a name goes.
-	visible      map[string][]int // The index of the first field with a name that Go shows.
-	holdsMap     bool             // A value can hold a map.
-	holdsPointer bool             // A value can hold a pointer whose methods may write nil.
-	holdsOneWay  bool             // A value can hold a type whose method for encoding is of no use.
-	hasOptional  bool             // Some written field has the option omitempty.
-	isArray      bool             // The image has no names.
+	written     []slot           // In their order. A name may occur twice.
+	dropped     []slot           // The option inline leaves out a field whose name is taken.
+	nested      []slot           // Embedded structs that are not flattened, because a name is taken.
+	read        map[string]slot  // Where the value with a name goes.
+	visible     map[string][]int // The index of the first field with a name that Go shows.
+	hasOptional bool             // Some written field has the option omitempty.
+	isArray     bool             // The image has no names.
 }
 
 // layoutOf returns the layout of a struct that does not flatten for ever.
 func layoutOf(t reflect.Type) *layout {
 	l := &layout{read: map[string]slot{}, visible: map[string][]int{}}
-	l.holdsMap, l.holdsPointer = holds(t, isMap), holds(t, isCodedPointer)
-	l.holdsOneWay = reaches(t, isOneWay)
 	for _, f := range slices.Backward(reflect.VisibleFields(t)) {
 		if f.IsExported() || f.Anonymous {
 			l.visible[cmp.Or(tagOf(f).Name, f.Name)] = f.Index

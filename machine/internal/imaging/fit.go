@@ -2,6 +2,8 @@ package imaging
 
 import (
 	"bytes"
+	"cmp"
+	"encoding"
 	"fmt"
 	"math/big"
 	"reflect"
@@ -59,9 +61,10 @@ type fit struct {
 	last    string   // The last field that second has begun.
 	name    []byte   // The last name of a field.
 	unused  []string // The optional fields that the writer had, and that were empty everywhere.
-	cut     error    // The first number that does not fit.
+	cut     error    // The first value that does not fit.
 	trusted bool     // The writer had the present types, so no entry needs a second look.
-	unknown bool     // The second look at some entry has failed, so a field may only seem to be absent.
+	unknown bool     // The second look at some entry has failed, so a value may only seem to be lost.
+	inPlace bool     // Second reads the state's own struct, whose maps with entries are tables.
 }
 
 func newFit(r source) *fit {
@@ -78,7 +81,7 @@ func (f *fit) trust() {
 
 // decode reads a key or a value into a pointer.
 func (f *fit) decode(into any, at site) error {
-	f.in.begin(!f.trusted && !isText(at.Type))
+	f.in.begin(!f.trusted && (!isText(at.Type) || f.typeOf(at.Type).parses))
 	err := decodeInto(f.first, into)
 	if !f.in.on {
 		return err
@@ -104,14 +107,6 @@ func decodeInto(d *msgpack.Decoder, into any) (err error) {
 		}
 	}()
 	return d.Decode(into)
-}
-
-// checkNames refuses a renamed field, once all entries are decoded.
-func (f *fit) checkNames(of reflect.Type) error {
-	if err := checkRenamed(f.types, f.unused); err != nil && !f.unknown {
-		return fmt.Errorf("machine: the snapshot of a %v: %w", of, err)
-	}
-	return nil
 }
 
 func (f *fit) typeOf(t reflect.Type) *storedType {
@@ -146,6 +141,8 @@ func (f *fit) value(s *storedType) error {
 	switch kind := t.Kind(); {
 	case s.several:
 		return f.second.DecodeValue(reflect.New(t).Elem())
+	case s.parses && msgpcode.IsString(code):
+		return f.text(pointedTo(t))
 	case s.coded:
 		return f.second.Skip()
 	case kind == reflect.Pointer && code != msgpcode.Nil:
@@ -181,6 +178,25 @@ func (f *fit) elements(s *storedType) error {
 		err = f.value(s.elem)
 	}
 	return err
+}
+
+// text checks a stored string for a type that has both UnmarshalBinary and UnmarshalText. The library gives
+// it to the first, although it is what the second reads.
+func (f *fit) text(t reflect.Type) error {
+	raw, err := f.second.DecodeRaw()
+	read, parsed := reflect.New(t), reflect.New(t)
+	var text []byte
+	err = cmp.Or(err, msgpack.Unmarshal(raw, read.Interface()), msgpack.Unmarshal(raw, &text))
+	if err != nil {
+		return err
+	}
+	parser, _ := reflect.TypeAssert[encoding.TextUnmarshaler](parsed)
+	is := encodingOf(read.Elem())
+	if is != string(raw) && (parser.UnmarshalText(text) != nil || is != encodingOf(parsed.Elem())) {
+		f.cut = cmp.Or(f.cut, fmt.Errorf("%s is a string, which its type %v would read as another value: "+
+			"keep the string, add a field of the new type, and parse the string in Restore", f.within, t))
+	}
+	return nil
 }
 
 // number checks that a stored integer has the same value in a type.
@@ -232,9 +248,7 @@ func (f *fit) unnamedFields(s *storedType) error {
 }
 
 func (f *fit) namedFields(s *storedType) error {
-	if s.lost == nil {
-		s.lost = map[string][]byte{}
-	}
+	s.named = true
 	n, err := f.second.DecodeMapLen()
 	for ; n > 0 && err == nil; n-- {
 		if err = f.readName(); err != nil {
@@ -261,7 +275,8 @@ func (f *fit) readName() error {
 }
 
 func (f *fit) field(m *member) error {
-	outer := f.within
+	outer, inPlace := f.within, f.inPlace
+	f.inPlace = inPlace && m.at.Type.Kind() == reflect.Struct
 	f.within = m.at.name
 	f.last = m.at.name
 	m.found = true
@@ -269,27 +284,6 @@ func (f *fit) field(m *member) error {
 		m.stored = f.typeOf(m.at.Type)
 	}
 	err := f.value(m.stored)
-	f.within = outer
+	f.within, f.inPlace = outer, inPlace
 	return err
-}
-
-// fieldless reads a stored value that no field takes.
-func (f *fit) fieldless(s *storedType, name string) error {
-	if s.lost[name] != nil {
-		return f.second.Skip()
-	}
-	raw, err := f.second.DecodeRaw()
-	if err == nil && !isEncodedZero(raw) {
-		s.lose(name, raw)
-	}
-	return err
-}
-
-// isEncodedZero reports whether a value is nil, 0, false, or an empty string, map or list.
-func isEncodedZero(raw []byte) bool {
-	zeros := []string{
-		encodedNil, emptyBytes, "\x00", "\xc2", "\xa0", emptyMap, "\x90",
-		"\xca\x00\x00\x00\x00", "\xcb\x00\x00\x00\x00\x00\x00\x00\x00",
-	}
-	return slices.Contains(zeros, string(raw))
 }

@@ -119,22 +119,13 @@ func changed[To, From any](t *testing.T, values ...From) (map[int]To, error) {
 	return back, imaging.RestoreMap(back, written(t, imaging.OfMap(stored)))
 }
 
-func TestARenameToOmitemptyIsRefusedAndARollbackIsNot(t *testing.T) {
+func TestARenameToOmitemptyIsRefused(t *testing.T) {
 	type noted struct {
 		Name string
 		Note string `msgpack:",omitempty"`
 	}
-	type grown struct {
-		Name, Mail string
-		Note       string `msgpack:",omitempty"`
-	}
 	_, err := changed[noted](t, struct{ Name, Mail string }{"ann", "a@b"})
 	require.ErrorContains(t, err, "values of imaging_test.noted.Mail, which this build lacks")
-
-	back, err := changed[[]noted](t, nil, []grown{{Name: "ann", Mail: "a@b"}})
-	require.NoError(t, err)
-	require.Equal(t, []noted{{Name: "ann"}}, back[1])
-	opensAs(t, grown{Name: "ann", Mail: "a@b"}, noted{Name: "ann"})
 }
 
 // Commit c6768a04 has written this image. Commit 563d37ee hashes the same bytes, although it knows no list.

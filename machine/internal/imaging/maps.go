@@ -14,7 +14,7 @@ import (
 //	0, mapFormat, the number of entries, then each key and its value, in the order of the keys
 //
 // A map within a value may have any order. No stream of encoding/gob begins with 0. If some time is not in
-// UTC, or some optional field is unused, the image also has zones, as carrier.go and optional.go describe. It
+// UTC, the image also has zones, as carrier.go describes. optional.go and exact.go add to them. The image
 // then has mapFormat as a wider integer, whose code tells where they are. After their length, the zones are:
 //
 //	zonesFormat, then for each entry with zones: how many entries without zones precede it since the last
@@ -29,7 +29,7 @@ const (
 // OfMap is machine.MapImage.
 func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
 	of := reflect.TypeFor[M]()
-	if err := checkExported(of); err != nil {
+	if err := checkExported(of, true); err != nil {
 		return func(io.Writer) error { return err }
 	}
 	shared := &sharing{}
@@ -59,7 +59,7 @@ func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, from io.Reader) error {
 		}
 		return nil
 	}
-	if err := checkExported(reflect.TypeFor[M]()); err != nil {
+	if err := checkExported(reflect.TypeFor[M](), false); err != nil {
 		return err
 	}
 	f := newFit(r)

@@ -7,10 +7,10 @@ import (
 )
 
 // The option omitempty leaves a field out of an image wherever it is empty. If it is empty everywhere, a
-// restore cannot see whether the writer had that field. But it must know: beside a stored field that this
-// build lacks, an optional field that the writer lacked is that field's new name. So the image lists its
-// unused fields. The list is a part of the first entry's zones, which keeps it out of digests. Its step leads
-// to no field, so a build that does not know the list skips it.
+// restore cannot see whether the writer had that field. But it must know: such a field is zero, while one
+// that the writer lacked gets its first value. So the image lists its unused fields. The list is a part of
+// the first entry's zones, which keeps it out of digests. Its step leads to no field, so a build that does
+// not know the list skips it.
 
 // toUnused is the step to the list, whose own steps are the names.
 const toUnused = "-"
@@ -21,8 +21,14 @@ type use struct {
 	met, used bool
 }
 
+// mayOmit reports whether a field, or its whole struct, has the option omitempty.
+func mayOmit(owner reflect.Type, f reflect.StructField) bool {
+	options, _ := owner.FieldByName("_msgpack")
+	return tagOf(f).HasOption("omitempty") || tagOf(options).HasOption("omitempty")
+}
+
 // noteUse adds to the plan of an optional field.
-func (c *copier) noteUse(f reflect.StructField, d detach) detach {
+func (c *checker) noteUse(f reflect.StructField, d plan) plan {
 	u := &use{name: cmp.Or(tagOf(f).Name, f.Name)}
 	c.optional = append(c.optional, u)
 	return func(v reflect.Value) {
@@ -32,8 +38,8 @@ func (c *copier) noteUse(f reflect.StructField, d detach) detach {
 	}
 }
 
-// unused returns the list for the values that the copier has checked. It has no steps if all fields are used.
-func (c *copier) unused() zoned {
+// unused returns the list for the values that the checker has seen. It has no steps if all fields are used.
+func (c *checker) unused() zoned {
 	var names []string
 	for _, u := range c.optional {
 		if u.met && !u.used {

@@ -15,11 +15,15 @@ func (o *orderly) ofStruct(t reflect.Type) write {
 	if isOneWay(t) || o.isRegular(t, l) {
 		return o.fieldByField(l, func(field reflect.Type) write { return o.writerOf(field).run })
 	}
+	oneWay, hasMap, hasPointer := reaches(t, isOneWay), holds(t, isMap), holds(t, isCodedPointer)
+	mayBeWrong := func(plain string) bool {
+		return oneWay || hasMap || hasPointer && strings.Contains(plain, encodedNil)
+	}
 	return func(s reflect.Value) error {
-		if s.IsZero() && !l.holdsOneWay {
+		if s.IsZero() && !oneWay {
 			return o.e.EncodeValue(s)
 		}
-		return o.irregular(s, l)
+		return o.irregular(s, l, mayBeWrong)
 	}
 }
 
@@ -79,7 +83,7 @@ func (o *orderly) fieldByField(l *layout, writerOf func(reflect.Type) write) wri
 
 // irregular lets the library choose the fields of a struct, with their names and their order. It then writes
 // those again that the library would get wrong.
-func (o *orderly) irregular(s reflect.Value, l *layout) error {
+func (o *orderly) irregular(s reflect.Value, l *layout, mayBeWrong func(plain string) bool) error {
 	from := o.Len()
 	if err := o.e.EncodeValue(s); err != nil {
 		return err
@@ -87,8 +91,8 @@ func (o *orderly) irregular(s reflect.Value, l *layout) error {
 	plain := o.take(from)
 	d := msgpack.NewDecoder(strings.NewReader(plain))
 	if l.isArray {
-		again := l.holdsMap || l.holdsOneWay || l.holdsPointer && strings.Contains(plain, encodedNil)
-		again = again && len(o.interned) == 0 // A second interned string would only refer to the first.
+		// A second interned string would only refer to the first.
+		again := mayBeWrong(plain) && len(o.interned) == 0
 		if n, notArray := d.DecodeArrayLen(); again && notArray == nil && n == len(l.written) {
 			return o.unnamedFields(s, l, d)
 		}

@@ -4,7 +4,6 @@ import (
 	"encoding"
 	"fmt"
 	"reflect"
-	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
@@ -22,7 +21,7 @@ const (
 
 // mayWriteNil reports whether a type is a pointer whose value the library may write as nil.
 func mayWriteNil(t reflect.Type) bool {
-	if t.Kind() != reflect.Pointer || t.Elem() == reflect.TypeFor[time.Time]() {
+	if t.Kind() != reflect.Pointer || isTime(t.Elem()) {
 		return false
 	}
 	switch t.Elem().Kind() {
@@ -55,7 +54,7 @@ func (o *orderly) pointer(p reflect.Value) (emptied bool, err error) {
 	return true, err
 }
 
-// plainPointer writes a pointer without methods for encoding. The copier has refused most that would be nil,
+// plainPointer writes a pointer without methods for encoding. The checker has refused most that would be nil,
 // but it cannot see a function that is registered with the library.
 func (o *orderly) plainPointer(p reflect.Value, element *writer) error {
 	from := o.Len()
@@ -94,35 +93,49 @@ func isWrittenAsNil(p reflect.Value) bool {
 
 // ofFragilePointer copies a pointer for which mayWriteNil holds. A value that is written as nil is zero once
 // element has copied it, unless it is an interface.
-func (c *copier) ofFragilePointer(at site, element detach) detach {
-	c.replaces = true
+func (c *copier) ofFragilePointer(at site, element plan) plan {
 	return func(p reflect.Value) {
-		was, copied := p.Elem(), p.Elem()
-		if c.paused || element != nil {
-			copied = c.copied(element, was)
-		}
-		suspected := copied.IsZero() || was.Kind() == reflect.Interface
-		canWait := c.paused && (was.IsZero() || was.Kind() == reflect.Interface)
-		if suspected && !canWait && isWrittenAsNil(p) {
+		was := p.Elem()
+		copied := altered(was, element)
+		if mayBeNil(copied) && (c.lossy || !mayBeNil(was)) && isWrittenAsNil(p) {
 			copied = c.fromEmptyBytes(at, p)
 		}
 		p.Set(copied.Addr())
 	}
 }
 
+func mayBeNil(v reflect.Value) bool { return v.IsZero() || v.Kind() == reflect.Interface }
+
+func (c *checker) ofPointer(at site) plan {
+	element, fragile := c.plan(site{at.Type.Elem(), at.name}), mayWriteNil(at.Type)
+	if element == nil && !fragile {
+		return nil
+	}
+	return func(p reflect.Value) {
+		if p.IsNil() {
+			return
+		}
+		c.run(element, p.Elem())
+		if fragile && mayBeNil(p.Elem()) && isWrittenAsNil(p) {
+			c.fromEmptyBytes(at, p)
+			c.changed[at.Type] = true
+		}
+	}
+}
+
 // fromEmptyBytes returns what the type of a pointer makes of empty bytes. It fails the image unless that is
 // the pointer's value.
-func (c *copier) fromEmptyBytes(at site, p reflect.Value) reflect.Value {
+func (p *planner) fromEmptyBytes(at site, pointer reflect.Value) reflect.Value {
 	back := reflect.New(at.Type.Elem())
 	comesBack := func() bool {
 		err := msgpack.Unmarshal([]byte(emptyBytes), back.Interface())
-		return err == nil && (isWrittenAsNil(back) || isEquivalent(p.Elem(), back.Elem()))
+		return err == nil && (isWrittenAsNil(back) || isEquivalent(pointer.Elem(), back.Elem()))
 	}
 	switch {
 	case !encodesItself(at.Type):
-		c.fail(at, "a pointer to nil would come back as nil", "let it point to an empty value")
+		p.fail(at, "a pointer to nil would come back as nil", "let it point to an empty value")
 	case !succeeds(comesBack):
-		c.fail(at, "its value is written as nil, so the pointer would come back as nil",
+		p.fail(at, "its value is written as nil, so the pointer would come back as nil",
 			"let its methods write and read that value as some bytes")
 	}
 	return back.Elem()

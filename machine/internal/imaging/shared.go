@@ -34,7 +34,7 @@ func neverChanges(t reflect.Type) bool {
 }
 
 // ignore returns a plan within which references may be shared.
-func (s *sharing) ignore(d detach) detach {
+func (s *sharing) ignore(d plan) plan {
 	if s == nil || d == nil {
 		return d
 	}
@@ -46,7 +46,7 @@ func (s *sharing) ignore(d detach) detach {
 }
 
 // watch adds to the plan of a pointer, a map or a slice that is not nil.
-func (s *sharing) watch(at site, d detach) detach {
+func (s *sharing) watch(at site, d plan) plan {
 	if s == nil || d == nil {
 		return d
 	}
@@ -137,7 +137,8 @@ func (s *sharing) search() error {
 		distinct = targets[i] != targets[i-1]
 	}
 	for _, r := range s.sites {
-		if distinct && !mayEnclose(pointedTo(r.at.Type), pointees) {
+		of := pointedTo(r.at.Type) // Two pointers may lead to one constant, unless it is a part of a value.
+		if isConstant(of) || distinct && !mayEnclose(of, pointees) {
 			continue
 		}
 		for _, span := range r.spans {

@@ -24,9 +24,17 @@ const (
 
 // OfStruct is machine.StructImage. The state is a pointer.
 func OfStruct(state any) func(io.Writer) error {
-	if err := checkStruct(state); err != nil {
+	if err := checkStruct(state, true); err != nil {
 		return func(io.Writer) error { return err }
 	}
+	image := captureStruct(state)
+	return func(w io.Writer) error {
+		keepFirst(reflect.ValueOf(state), image)
+		return image(w)
+	}
+}
+
+func captureStruct(state any) func(io.Writer) error {
 	of, shared := reflect.TypeOf(state).Elem(), &sharing{}
 	shared.note(reflect.ValueOf(state), "the struct "+of.String())
 	rest := reflect.New(of).Elem()

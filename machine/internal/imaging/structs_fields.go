@@ -11,7 +11,7 @@ import (
 // may use these at any time, so this file neither reads nor sets them.
 
 // checkStruct refuses a state that a restore could not set.
-func checkStruct(state any) error {
+func checkStruct(state any, writes bool) error {
 	t := reflect.TypeOf(state).Elem()
 	switch {
 	case reflect.ValueOf(state).IsNil() || t.Kind() != reflect.Struct:
@@ -23,25 +23,7 @@ func checkStruct(state any) error {
 		return fmt.Errorf("machine: %v has its own encoding, or embeds a type with one: expected a struct "+
 			"that is stored by its fields: put that type into a field with a name", t)
 	}
-	if err := checkFields(t, map[reflect.Type]error{t: nil}); err != nil {
-		return err
-	}
-	return checkSettable(t)
-}
-
-// checkSettable refuses an embedded field with an unexported type, unless assign can set its fields.
-func checkSettable(t reflect.Type) error {
-	written, _ := stateFields(t)
-	for _, f := range written {
-		if hasFields(f) {
-			if err := checkSettable(f.Type); err != nil {
-				return err
-			}
-		} else if !f.IsExported() {
-			return refuseUnexported(t, f)
-		}
-	}
-	return nil
+	return audit{map[reflect.Type]error{}, writes}.fields(t, true)
 }
 
 // hasFields reports whether a field is a struct that is stored by all its fields with state.

@@ -15,10 +15,13 @@ var ErrOtherImage = errors.New("the snapshot is of neither StructImage nor encod
 
 // RestoreStruct is machine.RestoreStruct. The state is a pointer.
 func RestoreStruct(state any, from io.Reader) error {
-	if err := checkStruct(state); err != nil {
+	if err := checkStruct(state, false); err != nil {
 		return err
 	}
 	to, r := reflect.ValueOf(state).Elem(), sourceOf(from)
+	keepFirst(to.Addr(), func(w io.Writer) error { return captureStruct(state)(w) })
+	present := reflect.New(to.Type()).Elem()
+	assign(present, to)
 	reset(to)
 	if mayBeGob(r) {
 		if err := gob.NewDecoder(r).Decode(state); err != nil {
@@ -27,6 +30,11 @@ func RestoreStruct(state any, from io.Reader) error {
 		}
 		return nil
 	}
+	return readStruct(to, r, present)
+}
+
+// readStruct reads an image. Present has the fields that the struct had before.
+func readStruct(to reflect.Value, r source, present reflect.Value) error {
 	types, err := readMark(r)
 	if err != nil {
 		return err
@@ -35,6 +43,7 @@ func RestoreStruct(state any, from io.Reader) error {
 	if types == fingerprint(to.Type()) {
 		f.trust()
 	}
+	f.inPlace = true
 	if err := f.restoreTable(frame, to.Type().String(), makeMaps); err != nil {
 		return err
 	}
@@ -42,7 +51,11 @@ func RestoreStruct(state any, from io.Reader) error {
 	if !rest.IsValid() {
 		return fmt.Errorf("machine: the snapshot of a %v lacks the struct", to.Type())
 	}
+	f.inPlace = false
 	assign(to, rest)
+	if !f.trusted {
+		f.setAdded(to, firstState(to.Addr(), present), false)
+	}
 	if err := f.restoreTables(to); err != nil {
 		return err
 	}
@@ -95,7 +108,7 @@ func (f *fit) restoreTables(s reflect.Value) error {
 }
 
 // restoreAt reads a table into the map at the end of its path. It skips a table that has no field, and leaves
-// it to checkNames whether that was renamed.
+// the refusal to checkNames.
 func (f *fit) restoreAt(v reflect.Value, path []string) error {
 	name := v.Type().String()
 	for _, step := range path {
@@ -104,7 +117,7 @@ func (f *fit) restoreAt(v reflect.Value, path []string) error {
 		}
 		at, known := layoutOf(v.Type()).read[step]
 		if !known {
-			f.typeOf(v.Type()).lose(step, []byte(emptyMap))
+			f.typeOf(v.Type()).lose(step)
 			return skipTable(f.in.source)
 		}
 		name = siteOf(at.owner, at.field).name

@@ -137,7 +137,10 @@ func TestAChangedStructOpensOrIsRefused(t *testing.T) {
 		Stock counts
 		Due   map[int]time.Time
 	}
-	type removed struct{ Stock counts }
+	type removed struct {
+		_     struct{} `msgpack:"Due"`
+		Stock counts
+	}
 	type renamed struct {
 		OnHand counts
 		Due    map[int]time.Time
@@ -146,7 +149,8 @@ func TestAChangedStructOpensOrIsRefused(t *testing.T) {
 		OnHand counts `msgpack:",omitempty"`
 	}
 	type tagged struct {
-		OnHand counts `msgpack:"Stock"`
+		_      struct{} `msgpack:"Due"`
+		OnHand counts   `msgpack:"Stock"`
 	}
 	type replaced struct {
 		_      struct{} `msgpack:"Stock"`
@@ -155,16 +159,16 @@ func TestAChangedStructOpensOrIsRefused(t *testing.T) {
 	type narrowed struct{ Stock map[string]int8 }
 	stock := counts{"a": 300}
 	stored := before{stock, map[int]time.Time{1: time.Unix(5, 0).In(time.FixedZone("", 7200))}}
-	opensAs(t, stored, removed{stock})
-	opensAs(t, stored, tagged{stock})
-	opensAs(t, removed{stock}, replaced{OnHand: counts{}})
-	opensAs(t, in[removed]{removed{stock}}, in[*tagged]{&tagged{stock}})
-	opensAs(t, in[*tagged]{&tagged{stock}}, in[removed]{removed{stock}})
+	opensAs(t, stored, removed{Stock: stock})
+	opensAs(t, stored, tagged{OnHand: stock})
+	opensAs(t, removed{Stock: stock}, replaced{OnHand: counts{}})
+	opensAs(t, in[removed]{removed{Stock: stock}}, in[*tagged]{&tagged{OnHand: stock}})
+	opensAs(t, in[*tagged]{&tagged{OnHand: stock}}, in[removed]{removed{Stock: stock}})
 	refuses := func(says string) func(any, error) {
 		return func(_ any, err error) { assert.ErrorContains(t, err, says) }
 	}
 	refuses("values of imaging_test.renamed.Stock, which this build lacks")(readAs[renamed](t, stored))
-	refuses("none of imaging_test.optional.OnHand")(readAs[optional](t, removed{stock}))
+	refuses("values of imaging_test.optional.Stock")(readAs[optional](t, removed{Stock: stock}))
 	refuses("which this build lacks")(readAs[in[renamed]](t, in[before]{stored}))
 	refuses("narrowed.Stock: the value is 300")(readAs[narrowed](t, stored))
 	type signed struct{ V []in[int64] }

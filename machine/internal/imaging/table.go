@@ -16,6 +16,7 @@ type table struct {
 	order        []int         // Their indexes, by the keys.
 	unlisted     reflect.Value // A clone of the map, which stands in for the slices until the check.
 	copier       *copier
+	checker      *checker
 	bytes        *noter
 	repay        func()
 	checked      sync.Once
@@ -41,7 +42,7 @@ func hasOrder(t reflect.Type) bool {
 // capture runs while commands wait.
 func (t *table) capture(m reflect.Value) {
 	t.list(m)
-	t.visit()
+	t.visit(&t.copier.planner)
 }
 
 func (t *table) list(m reflect.Value) {
@@ -54,11 +55,11 @@ func (t *table) list(m reflect.Value) {
 	}
 }
 
-// visit gives each value to the copier.
-func (t *table) visit() {
-	plan := t.copier.plan(t.at)
-	for i := 0; plan != nil && i < t.values.Len(); i++ {
-		t.copier.run(plan, t.values.Index(i))
+// visit gives each value to the copier or the checker.
+func (t *table) visit(p *planner) {
+	d := p.plan(t.at)
+	for i := 0; d != nil && i < t.values.Len(); i++ {
+		p.run(d, t.values.Index(i))
 	}
 }
 
@@ -69,11 +70,11 @@ func (t *table) check() error {
 			t.list(t.unlisted)
 			t.unlisted = reflect.Value{}
 		}
-		t.copier.endPause()
-		t.visit()
+		t.checker = newChecker(t.copier)
+		t.visit(&t.checker.planner)
 		t.order = orderOf(t.keys)
 	})
-	return t.copier.err
+	return t.checker.err
 }
 
 // check refuses a state that would not come back from its tables.

@@ -77,16 +77,20 @@ func (t *table) writeHead(w *bufio.Writer, writeKey write, zones []byte) (traile
 }
 
 func (t *table) writeEntries(w sink, writeKey write) error {
-	verify := t.copier.doubts || t.copier.compares
+	verify := t.checker.doubts || t.checker.compares
 	taken := newTaker(w.Writer, t.bytes.seed, !verify)
-	c := t.copier.comparer()
+	c := t.checker.comparer()
 	if w.digest && reaches(t.at.Type, isOneWay) { // A digest has the method's text in place of the value.
 		c = nil
 	}
 	writeValue := writerTo(taken, t.at, w.digest, verify, c)
-	second := newCopier(false, taken.take)
-	var take detach
+	second := newCopier(false, nil)
+	second.lossy = len(t.checker.changed) > 0 // All releases write what the methods have made of a value.
 	if t.bytes.shares {
+		second.bytes = taken.take
+	}
+	var take plan
+	if t.bytes.shares || second.lossy {
 		take = second.plan(t.at)
 	}
 	value := reflect.New(t.at.Type).Elem() // The table stays as it is, because it may be written again.
@@ -107,9 +111,10 @@ func (t *table) writeEntries(w sink, writeKey write) error {
 	return nil
 }
 
-// encodeZones returns the zones with their length, or nil if all times are in UTC and no field is unused.
+// encodeZones returns the zones with their length, or nil if they have nothing to tell.
 func (t *table) encodeZones() ([]byte, error) {
-	times, unused := newZones(), t.copier.unused()
+	times, unused := newZones(), t.checker.unused()
+	times.changed = t.checker.changed
 	list := bytes.NewBuffer(append(make([]byte, lengthBytes), zonesFormat))
 	e := newEncoder(list)
 	var last zoned
@@ -117,7 +122,7 @@ func (t *table) encodeZones() ([]byte, error) {
 	err := t.at.try(func() error { // The encoding of a key may panic.
 		for i, row := range t.order {
 			var found zoned
-			if t.copier.zoned {
+			if t.checker.zoned || len(times.changed) > 0 {
 				times.seen.forget()
 				found, _ = times.find(t.values.Index(row))
 			}

@@ -2,6 +2,7 @@ package imaging
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -15,81 +16,92 @@ import (
 // UnexportedError refuses a type with state in an unexported field.
 type UnexportedError struct{ error }
 
+// audit searches types for such fields.
+type audit struct {
+	seen map[reflect.Type]error
+	// writes is false for a restore. That accepts what would come back as nil, because earlier releases have
+	// stored such types, and the program's Restore may set these fields.
+	writes bool
+}
+
 // checkExported refuses the values of a map type if an image would lack a part of them.
-func checkExported(m reflect.Type) error {
+func checkExported(m reflect.Type, writes bool) error {
 	value := pointedTo(m.Elem())
-	if isOpaque(value) && holdsState(value) && !hasOwnEncoding(value) && !isMessage(value) {
+	missed := isOpaque(value) && isMissed(reflect.StructField{Type: value}, writes)
+	if missed && !hasOwnEncoding(value) && !isMessage(value) {
 		at := site{value, fmt.Sprintf("a value of %v", m)}
 		return UnexportedError{at.refusal(comesBackEmpty, exportOrEncode)}
 	}
-	return checkWithin(value, map[reflect.Type]error{})
+	return audit{map[reflect.Type]error{}, writes}.within(value)
 }
 
-// checkWithin refuses an unexported field beside exported ones. A struct that exports nothing may be unset
-// for ever, as a *time.Location often is. So the copier judges that by its values.
-func checkWithin(t reflect.Type, seen map[reflect.Type]error) error {
-	if err, known := seen[t]; known {
+// within refuses an unexported field beside exported ones. A struct that exports nothing may be unset for
+// ever, as a *time.Location often is. So restorerOf judges that by its values.
+func (a audit) within(t reflect.Type) error {
+	if err, known := a.seen[t]; known {
 		return err
 	}
-	seen[t] = nil // For a type that contains itself.
-	if err := checkParts(t, seen); err != nil && !isOpaque(t) && !hasOwnEncoding(t) {
-		seen[t] = err
+	a.seen[t] = nil // For a type that contains itself.
+	var err error
+	switch {
+	case isMap(t):
+		err = cmp.Or(a.within(t.Key()), a.within(t.Elem()))
+	case hasElem(t):
+		err = a.within(t.Elem())
+	case t.Kind() == reflect.Struct:
+		err = a.fields(t, false)
 	}
-	return seen[t]
+	if err != nil && !isOpaque(t) && !hasOwnEncoding(t) {
+		a.seen[t] = err
+	}
+	return a.seen[t]
 }
 
-func checkParts(t reflect.Type, seen map[reflect.Type]error) error {
-	switch t.Kind() {
-	case reflect.Map:
-		if err := checkWithin(t.Key(), seen); err != nil {
-			return err
-		}
-		return checkWithin(t.Elem(), seen)
-	case reflect.Pointer, reflect.Slice, reflect.Array:
-		return checkWithin(t.Elem(), seen)
-	case reflect.Struct:
-		return checkFields(t, seen)
-	default:
-		return nil
-	}
-}
-
-func checkFields(t reflect.Type, seen map[reflect.Type]error) error {
+// fields checks a struct. InPlace says that a restore only assigns its stored fields, and leaves the others.
+func (a audit) fields(t reflect.Type, inPlace bool) (err error) {
 	written, omitted := stateFields(t)
 	for _, f := range omitted {
-		if holdsState(f.Type) && !isMessage(t) {
+		if isMissed(f, a.writes && !inPlace) && !isMessage(t) {
 			return refuseUnexported(t, f)
 		}
 	}
 	for _, f := range written {
-		if tagOf(f).HasOption("exported") {
-			continue
-		}
-		if err := checkWithin(f.Type, seen); err != nil {
-			return err
+		switch {
+		case inPlace && hasFields(f):
+			err = cmp.Or(err, a.fields(f.Type, true))
+		case inPlace && !f.IsExported():
+			err = cmp.Or(err, refuseUnexported(t, f))
+		case !tagOf(f).HasOption("exported"):
+			err = cmp.Or(err, a.within(f.Type))
 		}
 	}
-	return nil
+	return err
 }
 
 func refuseUnexported(owner reflect.Type, f reflect.StructField) error {
-	return UnexportedError{fmt.Errorf("machine: a snapshot cannot store %s, which is unexported: export it, "+
-		"or tag it `msgpack:\"-\"` if it may be zero after a restart; if you cannot change %v, put it into "+
-		"a field with the tag `msgpack:\",exported\"`: see \"Unexported fields\" in docs/machines.md",
-		siteOf(owner, f).name, owner)}
+	why := "which is unexported: export it, or tag it `msgpack:\"-\"` if it may be zero after a restart"
+	if !isMissed(f, false) {
+		why = "which would come back as nil: tag it `msgpack:\"-\"`, and " + seeRecipe
+	}
+	return UnexportedError{fmt.Errorf("machine: a snapshot cannot store %s, %s; if you cannot change %v, "+
+		"store its data in a type of your own, or put it into a field with the tag `msgpack:\",exported\"`: "+
+		"see \"Unexported fields\" in docs/machines.md", siteOf(owner, f).name, why, owner)}
 }
 
-// holdsState reports whether a type is more than locks, channels and functions.
-func holdsState(t reflect.Type) bool {
-	switch {
-	case isLock(t), t.Kind() == reflect.Func, t.Kind() == reflect.Chan:
-		return false
-	case t.Kind() != reflect.Struct:
+// isMissed reports whether a program would miss a field that the library omits. A lock works when it is zero.
+// Functions, channels and pointers to locks count only if a restore makes their struct anew.
+func isMissed(f reflect.StructField, anew bool) bool {
+	switch kind := f.Type.Kind(); {
+	case isLock(f.Type):
+		return anew && kind == reflect.Pointer && (f.Anonymous || !f.IsExported())
+	case kind == reflect.Func, kind == reflect.Chan:
+		return anew
+	case kind != reflect.Struct:
 		return true
 	}
-	written, omitted := stateFields(t)
-	return slices.ContainsFunc(append(written, omitted...), func(f reflect.StructField) bool {
-		return holdsState(f.Type)
+	written, omitted := stateFields(f.Type)
+	return slices.ContainsFunc(append(written, omitted...), func(part reflect.StructField) bool {
+		return isMissed(part, anew)
 	})
 }
 
@@ -143,7 +155,7 @@ func isRegistered(t reflect.Type) bool {
 func HasSuspectMap(t reflect.Type, depth int) bool {
 	t = pointedTo(t)
 	if t.Kind() == reflect.Map {
-		return checkExported(t) != nil
+		return checkExported(t, true) != nil
 	}
 	if t.Kind() != reflect.Struct || depth == 0 {
 		return false

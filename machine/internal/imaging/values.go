@@ -14,7 +14,7 @@ import (
 // refers reports whether a value of the type can hold a map, a pointer or an interface. The types that
 // enclose it are in path.
 func refers(t reflect.Type, path ...reflect.Type) bool {
-	if t == reflect.TypeFor[time.Time]() || slices.Contains(path, t) {
+	if isTime(t) || slices.Contains(path, t) {
 		return false
 	}
 	switch t.Kind() {
@@ -61,6 +61,25 @@ func reaches(t reflect.Type, fits func(reflect.Type) bool) bool {
 // holds is reaches for a type that may have interfaces. These can hold each type.
 func holds(t reflect.Type, fits func(reflect.Type) bool) bool {
 	return reaches(t, func(part reflect.Type) bool { return fits(part) || part.Kind() == reflect.Interface })
+}
+
+func isTime(t reflect.Type) bool { return t == reflect.TypeFor[time.Time]() }
+
+// isConstant reports whether a type is a time or an address. Programs replace such values as a whole.
+func isConstant(t reflect.Type) bool { return isTime(t) || t.PkgPath() == "net/netip" }
+
+// isFlat reports whether an assignment copies all of a value that can change.
+func isFlat(t reflect.Type) bool { return t.Comparable() && !refers(t) || isConstant(t) }
+
+// isShallow reports whether a type is flat, or a slice or map of flat values.
+func isShallow(t reflect.Type) bool {
+	lists := t.Kind() == reflect.Slice || isMap(t) && isFlat(t.Key())
+	return isFlat(t) || lists && isFlat(t.Elem())
+}
+
+// isCoded reports whether only a trial shows what the library stores of a type.
+func isCoded(t reflect.Type) bool {
+	return t.Kind() != reflect.Pointer && encodesItself(t) || isOpaque(t)
 }
 
 func isMap(t reflect.Type) bool { return t.Kind() == reflect.Map }

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -47,6 +48,8 @@ type zones struct {
 	seen    visited // Within the present value.
 	timed   map[reflect.Type]bool
 	structs map[reflect.Type]*timedStruct
+	changed map[reflect.Type]bool // The types whose values may need amendments.
+	parts   map[reflect.Type][]reflect.StructField
 	made    map[zone]*time.Location
 	keys    *orderly
 	inKey   bool // The present value is a part of the key of a map.
@@ -63,7 +66,7 @@ type timedStruct struct {
 func newZones() *zones {
 	return &zones{
 		timed: map[reflect.Type]bool{}, structs: map[reflect.Type]*timedStruct{},
-		made: map[zone]*time.Location{}, keys: newOrderly(),
+		parts: map[reflect.Type][]reflect.StructField{}, made: map[zone]*time.Location{}, keys: newOrderly(),
 	}
 }
 
@@ -84,7 +87,7 @@ func mayHoldTime(t reflect.Type, seen map[reflect.Type]bool) bool {
 				return true
 			}
 		}
-		return t == reflect.TypeFor[time.Time]()
+		return isTime(t)
 	default:
 		return t.Kind() == reflect.Interface
 	}
@@ -93,7 +96,8 @@ func mayHoldTime(t reflect.Type, seen map[reflect.Type]bool) bool {
 func (z *zones) isTimed(t reflect.Type) bool {
 	timed, known := z.timed[t]
 	if !known {
-		timed = mayHoldTime(t, map[reflect.Type]bool{})
+		amended := len(z.changed) > 0 && reaches(t, func(part reflect.Type) bool { return z.changed[part] })
+		timed = amended || mayHoldTime(t, map[reflect.Type]bool{})
 		z.timed[t] = timed
 	}
 	return timed
@@ -136,13 +140,15 @@ func (z *zones) find(v reflect.Value) (found zoned, has bool) {
 		return z.findIn(z.seen.follow(v), false)
 	case kind == reflect.Interface:
 		return z.find(v.Elem())
-	case v.Type() == reflect.TypeFor[time.Time]():
+	case isTime(v.Type()):
 		return z.ofTime(v)
+	case z.changed[v.Type()] && v.CanInterface() && len(z.exactParts(v.Type())) > 0:
+		found.Within = z.amendmentsOf(v)
 	case kind == reflect.Struct:
 		found.Within = z.inFields(v)
 	case kind == reflect.Map:
 		found.Within = z.inEntries(v)
-	default:
+	case hasElements(v):
 		found.Within = z.inElements(v)
 	}
 	return found, found.Within != nil
@@ -299,7 +305,9 @@ func (z *zones) put(v reflect.Value, of zoned) {
 	switch kind := v.Kind(); {
 	case kind == reflect.Pointer:
 		z.put(v.Elem(), of)
-	case kind == reflect.Struct && v.Type() != reflect.TypeFor[time.Time]():
+	case kind != reflect.Interface && len(of.Within) > 0 && strings.HasPrefix(of.Within[0].Step, toExact):
+		z.amend(v, of.Within)
+	case kind == reflect.Struct && !isTime(v.Type()):
 		z.putFields(v, of.Within)
 	case !v.CanSet():
 	case kind == reflect.Struct:
@@ -315,9 +323,7 @@ func (z *zones) put(v reflect.Value, of zoned) {
 
 // with is put for a value that cannot be set. It returns a copy.
 func (z *zones) with(v reflect.Value, of zoned) reflect.Value {
-	moved := addressable(v)
-	z.put(moved, of)
-	return moved
+	return altered(v, func(moved reflect.Value) { z.put(moved, of) })
 }
 
 func (z *zones) putTime(v reflect.Value, of zoned) {

@@ -24,7 +24,7 @@ func (z *zones) copyZones(from, to reflect.Value) {
 	switch kind := to.Kind(); {
 	case kind == reflect.Pointer:
 		z.copyZones(from, z.seen.follow(to))
-	case isSame && kind == reflect.Struct && to.Type() != reflect.TypeFor[time.Time]():
+	case isSame && kind == reflect.Struct && !isTime(to.Type()):
 		z.copyInFields(from, to)
 	case !to.CanSet() || !from.CanInterface():
 	case isSame && kind == reflect.Struct:
@@ -46,9 +46,7 @@ func hasElements(v reflect.Value) bool { return v.Kind() == reflect.Slice || v.K
 
 // withZonesOf is copyZones for a value that cannot be set. It returns a copy.
 func (z *zones) withZonesOf(from, to reflect.Value) reflect.Value {
-	moved := addressable(to)
-	z.copyZones(from, moved)
-	return moved
+	return altered(to, func(moved reflect.Value) { z.copyZones(from, moved) })
 }
 
 func (z *zones) copyInFields(from, to reflect.Value) {

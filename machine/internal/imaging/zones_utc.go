@@ -44,13 +44,13 @@ func (z *zones) toUTC(v reflect.Value) {
 		z.toUTC(z.seen.follow(v))
 	case reflect.Interface:
 		if v.CanSet() && !v.IsNil() {
-			v.Set(z.inUTC(v.Elem()))
+			v.Set(altered(v.Elem(), z.toUTC))
 		}
 	case reflect.Map:
 		if v.CanSet() && v.Len() > 0 && z.isTimed(v.Type()) {
 			moved := reflect.MakeMapWithSize(v.Type(), v.Len())
 			for key, value := range v.Seq2() {
-				moved.SetMapIndex(z.inUTC(key), z.inUTC(value))
+				moved.SetMapIndex(altered(key, z.toUTC), altered(value, z.toUTC))
 			}
 			v.Set(moved)
 		}
@@ -62,7 +62,7 @@ func (z *zones) toUTC(v reflect.Value) {
 			z.toUTC(v.Index(i))
 		}
 	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[time.Time]() {
+		if isTime(v.Type()) {
 			if v.CanSet() {
 				t, _ := reflect.TypeAssert[*time.Time](v.Addr())
 				*t = t.UTC()
@@ -74,11 +74,4 @@ func (z *zones) toUTC(v reflect.Value) {
 		}
 	default:
 	}
-}
-
-// inUTC is toUTC for a value that cannot be set. It returns a copy.
-func (z *zones) inUTC(v reflect.Value) reflect.Value {
-	moved := addressable(v)
-	z.toUTC(moved)
-	return moved
 }

@@ -6,13 +6,12 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
 
-// The copier cannot see what the library makes of a type with its own encoding, or of an interface. So this
-// file tries such values out.
+// No type shows what the library makes of a value with its own encoding, or of an interface. So this file
+// tries such values out.
 
 // try turns an error or a panic of encoding and decoding into a refusal.
 func (at site) try(code func() error) (err error) {
@@ -26,9 +25,9 @@ func (at site) try(code func() error) (err error) {
 }
 
 // restored encodes a value, and decodes it again.
-func (c *copier) restored(at site, v reflect.Value) reflect.Value {
-	back, err := c.trip.of(at, v)
-	c.err = cmp.Or(c.err, err)
+func (p *planner) restored(at site, v reflect.Value) reflect.Value {
+	back, err := p.trip.of(at, v)
+	p.err = cmp.Or(p.err, err)
 	return back
 }
 
@@ -59,11 +58,14 @@ func (t *trip) of(at site, v reflect.Value) (back reflect.Value, err error) {
 // These refuse a struct that exports nothing.
 const (
 	comesBackEmpty = "it would come back empty"
-	exportOrEncode = "export its fields, or add MarshalBinary and UnmarshalBinary"
+	exportOrEncode = "export its fields, or add MarshalBinary and UnmarshalBinary; if the type is not " +
+		"yours, store its data in a slice or a map, and " + seeRecipe
+	seeRecipe = `rebuild it in Restore (see "A heap or an index" in docs/machines.md)`
 )
 
-// byEncoding copies a value whose methods, or functions registered with the library, know its inside.
-func (c *copier) byEncoding(at site) detach {
+// restorerOf is restored for a value with its own encoding. The result keeps the zones of its times. It
+// refuses a value that has lost more than its methods can have meant to omit.
+func (p *planner) restorerOf(at site) func(v reflect.Value) reflect.Value {
 	var beside []reflect.StructField // The methods of an embedded type know nothing of these.
 	embedded := func(f reflect.StructField) bool { return f.Anonymous && encodesItself(f.Type) }
 	if at.Type.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
@@ -81,23 +83,21 @@ func (c *copier) byEncoding(at site) detach {
 	}
 	times := newZones()
 	timed := times.isTimed(at.Type)
-	c.replaces = true
-	return func(v reflect.Value) {
-		if v.IsZero() {
-			c.doubts = true // Its struct may omit it.
-			return
-		}
-		back := c.restored(at, v)
+	return func(v reflect.Value) reflect.Value {
+		back := p.restored(at, v)
 		if hides(v) && !hides(back) && !callsEqual(v, back) {
-			c.fail(at, comesBackEmpty, exportOrEncode)
+			p.fail(at, comesBackEmpty, exportOrEncode)
+		}
+		if at.Type.PkgPath() == "regexp" && !back.IsZero() && !isSame(v, back) { // It has no exact form.
+			p.fail(at, "it would lose the rule of the longest match", "store its pattern, and "+seeRecipe)
 		}
 		for _, f := range beside {
 			switch i := f.Index[0]; {
 			case v.Field(i).IsZero(), !back.Field(i).IsZero(), callsEqual(v.Field(i), back.Field(i)):
 			case f.IsExported():
-				c.fail(at, "the methods of its embedded type omit "+f.Name, "give the embedded field a name")
-			case holdsState(f.Type):
-				c.fail(siteOf(at.Type, f), "the methods of the embedded type omit it",
+				p.fail(at, "the methods of its embedded type omit "+f.Name, "give the embedded field a name")
+			case isMissed(f, true):
+				p.fail(siteOf(at.Type, f), "the methods of the embedded type omit it",
 					"export it, and give the embedded field a name")
 			}
 		}
@@ -105,48 +105,6 @@ func (c *copier) byEncoding(at site) detach {
 			times.seen.forget()
 			times.copyZones(v, back)
 		}
-		v.Set(back)
-	}
-}
-
-// ofInterface refuses a value that would come back with another type. An error keeps only its text.
-func (c *copier) ofInterface(at site) detach {
-	c.replaces = true
-	if at.Type == reflect.TypeFor[error]() {
-		return func(v reflect.Value) {
-			if !v.IsNil() {
-				v.Set(c.restored(at, v))
-			}
-		}
-	}
-	return func(v reflect.Value) {
-		if v.IsNil() {
-			return
-		}
-		held := site{v.Elem().Type(), at.name}
-		if d := c.plan(held); d != nil {
-			v.Set(c.copied(d, v.Elem()))
-		}
-		if c.err != nil || c.paused || at.Type.NumMethod() == 0 && keepsItsType(v.Elem()) {
-			return
-		}
-		if back := c.restored(at, v); c.err == nil && (back.IsNil() || back.Elem().Type() != held.Type) {
-			c.fail(held, fmt.Sprintf("an interface forgets that type, so it would come back as %T",
-				back.Interface()), "use a concrete type in place of the interface")
-		}
-	}
-}
-
-// keepsItsType reports whether a value surely comes back with its type in an interface. The type of an
-// integer follows its value.
-func keepsItsType(v reflect.Value) bool {
-	switch v.Type() {
-	case reflect.TypeFor[bool](), reflect.TypeFor[string](), reflect.TypeFor[float64](),
-		reflect.TypeFor[time.Time]():
-		return true
-	case reflect.TypeFor[[]any](), reflect.TypeFor[map[string]any]():
-		return !v.IsNil()
-	default:
-		return false
+		return back
 	}
 }

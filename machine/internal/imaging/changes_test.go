@@ -1,0 +1,214 @@
+package imaging_test
+
+import (
+	"bytes"
+	"container/list"
+	"io"
+	"math/big"
+	"net/netip"
+	"net/url"
+	"sync"
+	"testing"
+	"time"
+	"uuid"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine/internal/imaging"
+)
+
+type sorted struct {
+	Items []string
+	less  func(a, b string) bool
+}
+
+func TestWhatWouldComeBackAsNilIsRefused(t *testing.T) {
+	type waiting struct {
+		Name string
+		done chan bool
+	}
+	type pointing struct {
+		Name string
+		mu   *sync.Mutex
+	}
+	type embedding struct {
+		*sync.Mutex
+		Name string
+	}
+	const recipe = `rebuild it in Restore (see "A heap or an index"`
+	less := func(a, b string) bool { return a < b }
+	isRefused(t, in[*sorted]{&sorted{less: less}}, "sorted.less, which would come back as nil", recipe)
+	isRefused(t, in[map[int]waiting]{map[int]waiting{1: {done: make(chan bool)}}}, "waiting.done,", recipe)
+	isRefused(t, in[[]pointing]{[]pointing{{mu: &sync.Mutex{}}}}, "pointing.mu,", recipe)
+	isRefused(t, in[[]embedding]{}, "embedding.Mutex,", recipe)
+	isRefused(t, in[*list.List]{list.New()}, "store its data in a slice or a map", recipe)
+	assert.ErrorContains(t, imaging.OfMap(map[int]waiting{})(io.Discard), "waiting.done,")
+
+	type locked struct {
+		sync.Mutex
+		Shared *sync.Mutex
+		Name   string
+	}
+	comesBack(t, in[*locked]{&locked{Shared: &sync.Mutex{}, Name: "a"}})
+	inPlace := in[sorted]{sorted{[]string{"a"}, less}}
+	require.NoError(t, imaging.RestoreStruct(&inPlace, written(t, imaging.OfStruct(&inPlace))))
+	assert.NotNil(t, inPlace.V.less)
+}
+
+// Commit c6768a04 has stored a sorted as these types are stored.
+func TestAStoredValueWithAFunctionStillOpens(t *testing.T) {
+	type stored struct{ Items []string }
+	items := []string{"a"}
+	opensAs(t, in[*stored]{&stored{items}}, in[*sorted]{&sorted{Items: items}})
+	back, err := changed[sorted](t, stored{items})
+	require.NoError(t, err)
+	assert.Equal(t, items, back[0].Items)
+}
+
+func TestPointersMayShareATime(t *testing.T) {
+	type job struct{ FailedAt *time.Time }
+	now, host := time.Unix(5, 0).In(time.FixedZone("", 7200)), netip.IPv6Loopback()
+	comesBack(t, in[map[int]*job]{map[int]*job{1: {&now}, 2: {&now}}})
+	comesBack(t, in[[]*netip.Addr]{[]*netip.Addr{&host, &host}})
+	type clock struct{ Now time.Time }
+	ticking := &clock{now}
+	isRefused(t, struct {
+		Clock *clock
+		Job   job
+	}{ticking, job{&ticking.Now}}, "shares memory with")
+}
+
+type (
+	limits  struct{ Old, Added int }
+	grownUp struct {
+		Jobs     []string
+		Retries  int
+		Pause    int `msgpack:",omitempty"`
+		Nested   limits
+		Pointed  *limits
+		MaxJobs  int
+		Optional int `msgpack:",omitempty"`
+		Second   limits
+		Quotas   map[string]int
+		Index    map[string]int
+		Count    int
+	}
+)
+
+func newGrownUp() *grownUp {
+	return &grownUp{
+		Retries: 3, Pause: 4, Nested: limits{5, 6}, Pointed: &limits{7, 8}, MaxJobs: 1000, Optional: 9,
+		Second: limits{10, 11}, Quotas: map[string]int{"free": 12},
+	}
+}
+
+func TestAnAddedFieldHasTheValueOfANewMachine(t *testing.T) {
+	type old struct{ Old int }
+	image := imaging.OfStruct(&struct {
+		Jobs    []string
+		Retries int
+		Pause   int `msgpack:",omitempty"`
+		Nested  old
+		Pointed *old
+	}{Jobs: []string{"a"}, Pointed: &old{}})
+	expected := newGrownUp()
+	expected.Jobs, expected.Index = []string{"a"}, map[string]int{}
+	expected.Retries, expected.Pause, expected.Nested.Old, expected.Pointed.Old = 0, 0, 0, 0
+	present := written(t, imaging.OfStruct(expected))
+	restore := func(s *grownUp) {
+		require.NoError(t, imaging.RestoreStruct(s, written(t, image)))
+		require.Equal(t, expected, s)
+	}
+	for _, begin := range []func(*grownUp){
+		restore,
+		func(s *grownUp) { written(t, imaging.OfStruct(s)) },
+		func(s *grownUp) { require.NoError(t, imaging.RestoreStruct(s, present)) },
+	} {
+		s := newGrownUp()
+		begin(s)
+		for range 2 { // Commands come between the restores.
+			s.MaxJobs, s.Pointed.Added, s.Quotas["free"], s.Count = 1, 1, 1, 1
+			s.Index = map[string]int{"a": 1}
+			restore(s)
+		}
+	}
+}
+
+func TestALargeFirstStateKeepsItsAddedFields(t *testing.T) {
+	type large struct {
+		V     int
+		Table []byte
+	}
+	s := large{Table: bytes.Repeat([]byte{1}, 1<<20)}
+	require.NoError(t, imaging.RestoreStruct(&s, written(t, imaging.OfStruct(&in[int]{7}))))
+	assert.Equal(t, 7, s.V)
+	assert.Len(t, s.Table, 1<<20)
+}
+
+type (
+	named        struct{ Name string }
+	added[V any] struct {
+		Name  string
+		Added V
+	}
+	declared struct {
+		_    struct{} `msgpack:"Added"`
+		Name string
+	}
+)
+
+// blocksTheWayBack adds a field to the struct of a state, and to a value. Only its zero may be dropped.
+func blocksTheWayBack[V any](t *testing.T, v V) {
+	t.Helper()
+	const says = "values of imaging_test.named.Added, which this build lacks"
+	unused, used := added[V]{Name: "a"}, added[V]{"a", v}
+	opensAs(t, unused, named{"a"})
+	opensAs(t, in[[]added[V]]{[]added[V]{unused}}, in[[]named]{[]named{{"a"}}})
+	opensAs(t, used, declared{Name: "a"})
+	_, err := readAs[named](t, used)
+	assert.ErrorContains(t, err, says, "%v", v)
+	_, err = changed[named](t, unused, used)
+	assert.ErrorContains(t, err, says, "%v", v)
+}
+
+func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
+	type address struct {
+		Street string `msgpack:"street"`
+		Since  time.Time
+	}
+	blocksTheWayBack(t, 1)
+	blocksTheWayBack(t, 0.5)
+	blocksTheWayBack(t, true)
+	blocksTheWayBack(t, "0")
+	blocksTheWayBack(t, []int{0})
+	blocksTheWayBack(t, [2]int{0, 1})
+	blocksTheWayBack(t, [16]byte{15: 1})
+	blocksTheWayBack(t, uuid.UUID{15: 1})
+	blocksTheWayBack(t, *big.NewInt(10))
+	blocksTheWayBack(t, netip.MustParseAddrPort("10.0.0.1:80"))
+	blocksTheWayBack(t, time.Unix(0, 0).UTC())
+	blocksTheWayBack(t, address{Street: "a"})
+	blocksTheWayBack(t, &address{Street: "a"})
+	blocksTheWayBack(t, map[int]bool{0: false})
+	blocksTheWayBack(t, map[string]struct{}{"Admin": {}})
+	blocksTheWayBack(t, in[map[string]int]{map[string]int{"a": 0, "b": 1}})
+	_, err := changed[struct{ Name, Renamed any }](t, added[map[string]int]{"a", map[string]int{"ann": 0}})
+	assert.ErrorContains(t, err, "which this build lacks", "a renamed map keeps its keys")
+	opensAs(t, added[in[map[int]int]]{"a", in[map[int]int]{map[int]int{}}}, named{"a"})
+}
+
+func TestAStringBecomesItsOwnValueOrIsRefused(t *testing.T) {
+	const says = "is a string, which its type netip.AddrPort would read as another value"
+	_, err := readAs[in[netip.AddrPort]](t, in[string]{"192.168.10.11:8080"})
+	require.ErrorContains(t, err, "].V "+says)
+	_, err = changed[*netip.AddrPort](t, "192.168.10.11:8080")
+	require.ErrorContains(t, err, says)
+	_, err = changed[map[netip.Addr]int](t, map[string]int{"host": 1})
+	require.ErrorContains(t, err, "would read as another value")
+
+	opensAs(t, in[string]{""}, in[netip.Addr]{})
+	opensAs(t, in[string]{"12"}, in[*big.Int]{big.NewInt(12)})
+	opensAs(t, in[string]{"//a"}, in[url.URL]{url.URL{Host: "a"}})
+	assert.NotContains(t, err.Error(), "host", "a value may be a secret")
+}
