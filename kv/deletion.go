@@ -41,7 +41,7 @@ func (x *Expiry) Run(ctx context.Context) {
 			})
 			continue
 		}
-		timer.Reset(wait)
+		timer.Reset(min(wait, x.recompare()))
 		select {
 		case <-ctx.Done():
 		case <-x.wake:

@@ -4,7 +4,8 @@
 //	Implements   Value (what the bytes of an item mean), Expiry (deletes items after their TTL)
 //	Uses         Engine: what replicates the items; a Transactor also changes several keys at once
 //	Requests     NewExpiry, Run, Assist, Changed, Kept, Remaining, RemainingUnseen, Due, Expired,
-//	             Lifetimes, News, Learn; Value.Encode, Value.Continuing, Decode
+//	             Lifetimes, News, Learn, UseClocks, Mark, Overdue; Value.Encode, Value.Continuing,
+//	             Value.Since, Decode
 //	Indications  none: an expired item is deleted by a change of the engine, like any other
 //
 // Properties:
@@ -19,9 +20,10 @@
 //	KV6 Handed over   after Learn, KV4 holds with the time that the other process has told
 //	KV7 Not renewed   a change that keeps the TTL moves its end at no process to a later time
 //	KV8 Keeps up      while deletions are behind, a writer that calls Assist deletes more items than it adds
+//	KV9 Dated         with UseClocks, a TTL also passes while no process runs
 //
-// Assumptions: the clocks of all processes run at about the right rate. They need not agree, because no
-// time of day is stored or sent. On Linux a TTL must also pass on the raw clock, which no slew speeds up.
+// Assumptions: the clocks of all processes run at about the right rate. With UseClocks, most of them
+// agree within a second. On Linux a TTL must also pass on the raw clock, which no slew speeds up.
 // Linux stops both clocks while a machine sleeps. If all machines sleep, items live longer by that time.
 //
 // # How an item expires
@@ -59,4 +61,14 @@
 // remains by the count of its process. Its Mark is chosen so that Mark plus TTL stays the same. This sum is
 // the ID of the lifetime. A process that sees the same ID again keeps the earlier end. So the format of
 // values has no field for it, and builds that draw a Mark for each change read all values.
+//
+// # Dates
+//
+// No process can count the time during which all are stopped. So the Mark is the time of the change, if the
+// clocks are known, and the ID of a lifetime is then the date of its end. Snapshots, backups and earlier
+// builds keep it without knowing that. A process uses the date only for lifetimes from before its start.
+//
+// One wrong clock must end no item early. So a Mark is a time that most clocks have not passed, and the
+// present is one that most have reached. A random Mark of an earlier build looks like a past date with a
+// chance of 2 in 10^9 for each year since 2026.
 package kv

@@ -12,9 +12,9 @@ type Value struct {
 	Type Type
 	// TTL is how long the item lives, in whole milliseconds; 0 means for ever.
 	TTL time.Duration
-	// Mark is a random number, drawn by the change that sets a TTL. It tells apart two changes that were
-	// proposed for the same version. Only one of them is decided. A change that keeps the TTL gets its Mark
-	// from Continuing. Without a TTL it is 0.
+	// Mark is from Expiry.Mark, at the change that sets a TTL: the date of that change, or a random number.
+	// It tells apart two changes that were proposed for the same version, unless their TTLs end together. A
+	// change that keeps the TTL gets its Mark from Continuing. Without a TTL it is 0.
 	Mark uint64
 	Data []byte
 }
@@ -79,11 +79,10 @@ func (v Value) milliseconds() uint64 {
 	return uint64(ms)
 }
 
-// leastLifetime is the least ID that several versions may share. A smaller Mark is not random.
+// leastLifetime is the least ID that several versions may share. A smaller Mark is neither random nor a date.
 const leastLifetime = 1 << 32
 
-// lifetime returns Lifetime.ID. The TTL is a part of it, because a change that is retried has the same Mark,
-// and may have found another TTL.
+// lifetime returns Lifetime.ID. If the Mark is a date, that is the date on which the lifetime ends.
 func (v Value) lifetime() uint64 {
 	if v.Mark < leastLifetime {
 		return v.Mark

@@ -56,7 +56,7 @@ func (b *backups) take(ctx context.Context, w io.Writer) (backup.Summary, error)
 		out := raising{to: to}
 		err := b.items(ctx, func(key string, item kv.Item) error {
 			if v, err := kv.Decode(item.Value); err == nil && v.TTL > 0 {
-				v.TTL = b.expiry.RemainingUnseen(key, item)
+				v.TTL, v.Mark = b.expiry.RemainingUnseen(key, item), b.expiry.Mark()
 				item.Value = v.Encode()
 			}
 			return out.add(key, item)
@@ -117,7 +117,7 @@ func (b *backups) items(ctx context.Context, see seeing) error {
 func Owns(s *node.Survivor) bool { return engineOf(s.Identity.Variant) != "" }
 
 // Salvage is Process.Backup for a stopped process. Changes that the others have decided without it are
-// missing, and each time to live begins anew. It holds all items in memory, as the process did.
+// missing. It holds all items in memory, as the process did.
 func Salvage(ctx context.Context, s *node.Survivor, w io.Writer) (backup.Summary, error) {
 	h := s.Header(backup.Store)
 	h.Variant = engineOf(s.Identity.Variant)
@@ -161,13 +161,29 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 			return missingEngine(fmt.Sprintf("missing, for a backup of the engine %.40q", b.Header().Variant))
 		}
 		if recovery, ok := recoveryOf(c.Engine); ok {
-			return commuting.Restore(c.broadcast(), recovery, b.Items())
+			return commuting.Restore(c.broadcast(), recovery, dated(b))
 		}
 		if c.onRegisters() {
-			return node.RestoreRegisters(c.registers(), b.Items())
+			return node.RestoreRegisters(c.registers(), dated(b))
 		}
-		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, joined(b.Items()))
+		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, joined(dated(b)))
 	})
+}
+
+// dated yields the items of a backup. A running process has stored what remained of each TTL, so that counts
+// from the backup on. Earlier builds have not put that time into the values.
+func dated(b *backup.Reader) iter.Seq2[backup.Item, error] {
+	h := b.Header()
+	return func(yield func(backup.Item, error) bool) {
+		for item, err := range b.Items() {
+			if v, _ := kv.Decode(item.Value); v.TTL > 0 && h.Source != backup.Directory {
+				item.Value = v.Since(h.Taken).Encode()
+			}
+			if !yield(item, err) {
+				return
+			}
+		}
+	}
 }
 
 // joined makes one item of each sorted set that has several. The engine ordered keeps no parts.

@@ -85,6 +85,7 @@ func Open(config Config) (_ *Process, err error) {
 	inquiry.Of(p.engine.monitor.Log()).Compare(config.compared())
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
+	expiry.UseClocks(func() kv.Clocks { return handover.Clocks(p.engine.peers) })
 	p.stopKeeping = handover.Keep(config.Dir, expiry, p.log)
 	p.lifetimes.Offer(expiry)
 	asked := make(chan struct{})

@@ -2,16 +2,20 @@ package host_test
 
 import (
 	"bytes"
+	"errors"
 	"maps"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/harness/redistest"
 	"paxon/internal/ports"
+	"paxon/kv"
 	"paxon/kv/host"
+	"paxon/node/backup"
 )
 
 // TestLifetimeIsHandedOver follows a key of 1,000 hours, of which only p2 knows that one is left.
@@ -80,5 +84,33 @@ func TestLifetimeOutlastsARestartOfAll(t *testing.T) {
 			p.Age(time.Hour)
 			require.InDelta(t, time.Hour, restart(), float64(time.Hour/2))
 		})
+	}
+}
+
+// The backup is an hour old. Its values are those of earlier builds, which have no dates.
+func TestALifetimePassesBetweenABackupAndItsRestore(t *testing.T) {
+	var file bytes.Buffer
+	var summary backup.Summary
+	taken := time.Now().Add(-time.Hour)
+	synctest.Test(t, func(t *testing.T) {
+		<-time.After(time.Until(taken))
+		h := backup.Header{Kind: backup.Store, Source: backup.Quorum, Cluster: "old"}
+		var err error
+		summary, err = backup.Write(t.Context(), &file, h, func(to *backup.Writer) error {
+			item := func(key string, ttl time.Duration) error {
+				value := kv.Value{TTL: ttl, Mark: 0x9e3779b97f4a7c15}
+				return to.Item(backup.Item{Key: key, Version: 1, Value: value.Encode()})
+			}
+			return errors.Join(item("token", time.Minute), item("n", 2*time.Hour))
+		})
+		require.NoError(t, err)
+	})
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized=unique"} {
+		config := founders(t, summary.Name("new"), engine, 1)[0]
+		_, err := host.Restore(t.Context(), config, bytes.NewReader(file.Bytes()))
+		require.NoError(t, err)
+		_, client := serve(t, config)
+		require.Negative(t, lifetime(client, "token"), engine)
+		require.InDelta(t, time.Hour, lifetime(client, "n"), float64(time.Hour/2), engine)
 	}
 }

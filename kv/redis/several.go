@@ -14,7 +14,7 @@ func (c *call) msetAll() (err error) {
 	keys, next := c.keyNames(), make([]kv.Item, len(c.keys))
 	for i := range next {
 		value := kv.Value{Data: c.args[2*i+1]}
-		if next[i], err = c.server.edited(kv.Item{}, false, edit{put, value}, 0); err != nil {
+		if next[i], err = c.server.edited(kv.Item{}, false, edit{put, value}); err != nil {
 			return err
 		}
 	}

@@ -3,7 +3,6 @@ package redis
 import (
 	"cmp"
 	"context"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -127,7 +126,7 @@ func (c *call) reader() func(i int) (end func() (current, error)) {
 				return current{}, o.Err
 			}
 			c.server.watchTTL(keys[i], o.Items[i])
-			return look(o.Items[i])
+			return c.lookUnlessOverdue(keys[i], o.Items[i])
 		}
 	}
 }
@@ -142,7 +141,7 @@ func (c *call) readAll(keys []string, then func([]current) error) error {
 		}
 		all := make([]current, len(keys))
 		for i, item := range o.Items {
-			if all[i], err = look(item); err != nil {
+			if all[i], err = c.lookUnlessOverdue(keys[i], item); err != nil {
 				return err
 			}
 			all[i].made, all[i].left = true, c.server.config.Expiry.Remaining(keys[i], item)
@@ -189,9 +188,9 @@ type toldAll struct {
 }
 
 func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (end func() (any, error)) {
-	s, mark := c.server, rand.Uint64()
+	s := c.server
 	p, at := c.addStep(kv.Step{Keys: keys, Change: func(items []kv.Item) ([]kv.Item, any) {
-		return s.applyAll(keys, items, f, mark)
+		return s.applyAll(keys, items, f)
 	}})
 	return func() (any, error) {
 		o := c.awaitStep(p, at)
@@ -211,7 +210,7 @@ func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (e
 
 // applyAll applies the function of changeAll to some items. If its result is an error, nothing changes.
 func (s *Server) applyAll(
-	keys []string, items []kv.Item, f func([]current) ([]edit, any), mark uint64,
+	keys []string, items []kv.Item, f func([]current) ([]edit, any),
 ) (next []kv.Item, t toldAll) {
 	all, exists := make([]current, len(items)), make([]bool, len(items))
 	for i, item := range items {
@@ -232,7 +231,7 @@ func (s *Server) applyAll(
 			e = t.edits[i]
 		}
 		var err error
-		if items[i], err = s.edited(items[i], exists[i], e, mark); err != nil {
+		if items[i], err = s.edited(items[i], exists[i], e); err != nil {
 			return nil, toldAll{result: err}
 		}
 	}

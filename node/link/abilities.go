@@ -5,17 +5,21 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"paxon/process"
 	"paxon/wire"
 )
 
-// abilities are what a build knows.
+// abilities are what a build knows, and its clock.
 type abilities struct {
 	Version  string   `json:"version,omitempty"`
 	Features []string `json:"features,omitempty"`
 	// Added is wire.Codec.Added.
 	Added map[wire.Tag]string `json:"added,omitempty"`
+	// Clock is the sender's time of day when it has written its card, and greeted is when that has come.
+	Clock   int64 `json:"clock,omitempty"` // In Unix milliseconds.
+	greeted time.Time
 }
 
 // Knows says whether p had a feature in its Config.Features at its last greeting with this process. Met says

@@ -2,6 +2,7 @@ package link
 
 import (
 	"sync/atomic"
+	"time"
 
 	"paxon/process"
 )
@@ -35,6 +36,9 @@ type PeerStats struct {
 	// Version is the peer's Config.Version at its last greeting. It is empty before the first one, and for
 	// builds that tell none.
 	Version string
+	// Clock was the peer's time of day at that greeting, or is zero likewise. Greeted was that of this
+	// process, with a monotonic reading.
+	Clock, Greeted time.Time
 	// Connects counts the connections that carried packets: the first one and the reconnects.
 	Connects uint64
 	// PacketsSent and BytesSent were written to a connection.
@@ -70,16 +74,22 @@ func (l *Links) Stats() Stats {
 	for id, known := range *l.peers.Load() {
 		p := known.outgoing
 		connected, problem := p.state()
-		version := ""
+		var told abilities
 		if last := known.last.Load(); last != nil {
-			version = last.Version
+			told = last.abilities
+		}
+		var clock time.Time
+		if told.Clock != 0 {
+			clock = time.UnixMilli(told.Clock)
 		}
 		s.Peers[id] = PeerStats{
 			Connected:       connected,
 			Left:            p.passive.Load(),
 			Answered:        p.answering(),
 			Problem:         problem,
-			Version:         version,
+			Version:         told.Version,
+			Clock:           clock,
+			Greeted:         told.greeted,
 			Connects:        p.counters.connects.Load(),
 			PacketsSent:     p.counters.packetsSent.Load(),
 			BytesSent:       p.counters.bytesSent.Load(),

@@ -2,7 +2,7 @@
 // start of a process to the next. It is the same for all engines.
 //
 //	Uses       kv.Expiry; streams to the peers
-//	Requests   Run, Keep; Server.Offer, Server.Serve
+//	Requests   Run, Keep, Clocks; Server.Offer, Server.Serve
 //
 // A process asks each peer at its start, after each new connection, and every 10 s. The last covers items
 // that it has seen late. A long transfer makes that pause longer, so that transfers take 1 % of the time.
@@ -12,8 +12,8 @@
 // stop. The file "lifetimes" has all of them. Most saves only append a record to "lifetimes.journal", with
 // the lifetimes that are new and the time that has passed. So a process writes in proportion to its changes.
 //
-// Neither file has a time of day, so the time since the last save does not count. An old, damaged or missing
-// file therefore only makes keys expire later.
+// Neither file has a time of day, so an old, damaged or missing one ends no key early. The time since the
+// last save counts by the dates of the values, for which Clocks tells the time.
 //
 // # Format 1
 //

@@ -44,6 +44,7 @@ type store struct {
 	t       *testing.T
 	engines [4]engine
 	expiry  [4]*kv.Expiry
+	wrong   [4]time.Duration // How far each clock is ahead.
 }
 
 func each(t *testing.T, test func(s *store)) {
@@ -51,6 +52,7 @@ func each(t *testing.T, test func(s *store)) {
 	for name, open := range engines {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
+				<-time.After(time.Until(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)))
 				s := &store{t: t}
 				s.Cluster = nodetest.New(t, nodetest.Config{
 					Open: func(c node.Config) (*node.Node, error) { return s.open(c, open) },
@@ -71,6 +73,7 @@ func (s *store) open(c node.Config, open func(node.Config) (engine, error)) (*no
 		return nil, err
 	}
 	x := kv.NewExpiry(e, time.Second, c.Logger)
+	x.UseClocks(skewed{e.Node(), c.Process, &s.wrong}.clocks)
 	server.Offer(x)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
@@ -100,10 +103,10 @@ func (s *store) set(key string, v kv.Value) kv.Item {
 	return item
 }
 
-// endsAt checks that the key "lock" exists until a time, and is gone 2 s later.
-func (s *store) endsAt(end time.Time) {
+// endsAt checks that the key "lock" exists until a time, and is gone so much later.
+func (s *store) endsAt(end time.Time, late time.Duration) {
 	s.t.Helper()
-	for _, after := range []time.Duration{-100 * time.Millisecond, 2 * time.Second} {
+	for _, after := range []time.Duration{-100 * time.Millisecond, late} {
 		require.Positive(s.t, time.Until(end.Add(after)))
 		<-time.After(time.Until(end.Add(after)))
 		item, err := s.engines[3].Read(s.t.Context(), "lock")
@@ -122,7 +125,7 @@ func TestRollingRestart(t *testing.T) {
 			s.Start(p)
 			require.InDelta(t, time.Until(end), s.expiry[p].RemainingUnseen("lock", item), 1e8)
 		}
-		s.endsAt(end)
+		s.endsAt(end, 2*time.Second)
 	})
 }
 
@@ -151,7 +154,7 @@ func TestAway(t *testing.T) {
 			require.Equal(t, down, status.Fetched > 0)
 			s.Kill(1, 2)
 			s.Start(1, 2)
-			s.endsAt(end)
+			s.endsAt(end, 2*time.Second)
 		})
 	}
 }
