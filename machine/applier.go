@@ -136,15 +136,16 @@ func (h *host) readBatches(from register.Instance) ([]register.Value, error) {
 // applyBatch applies the next instance. The caller holds the lock, so an error stops the process before
 // another goroutine finds the state invalid.
 func (h *host) applyBatch(batch register.Value) ([]state.Outcome, error) {
-	if h.applier.state.Next() == 1 {
+	if h.applier.state.AtStart() {
 		h.keepFirstImage()
 	}
+	l := h.applier.state.Next()
 	outcomes, err := h.applier.state.Apply(batch)
 	if err == nil {
 		return outcomes, nil
 	}
 	if e, panicked := errors.AsType[*PanicError](err); panicked {
-		if unchanged, _ := h.node.Batches(e.At.Instance); len(unchanged) > 0 {
+		if unchanged, _ := h.node.Batches(l); len(unchanged) > 0 {
 			h.applier.state.Reread(e, unchanged[0])
 		}
 	}

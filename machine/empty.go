@@ -45,7 +45,7 @@ type opening struct {
 // reset them. The caller holds the applier's lock.
 func (h *host) resetReused() error {
 	first, known := h.firstImage()
-	if !known || h.applier.state.Next() != 1 {
+	if !known || !h.applier.state.AtStart() {
 		return nil
 	}
 	if present, written := h.presentImage(); written && bytes.Equal(present, first) {

@@ -16,7 +16,7 @@ import (
 func checkFirstImage(m Machine, a *state.Applier) error {
 	const depth = 3
 	_, durable := m.(Durable)
-	if durable || a.Next() != 1 || !imaging.HasSuspectMap(reflect.TypeOf(m), depth) {
+	if durable || !a.AtStart() || !imaging.HasSuspectMap(reflect.TypeOf(m), depth) {
 		return nil
 	}
 	save, err := a.Snapshot()

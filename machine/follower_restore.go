@@ -32,7 +32,7 @@ func (h *host) foundFollower(begun string) error {
 				"and call machine.Begin again, with that name and the same file at all founders",
 		}
 	}
-	return h.storeFirstHorizon(origin.Instance(begun))
+	return h.storeFirstHorizon(origin.First(begun))
 }
 
 // storeFirstHorizon writes the first snapshot again, with the horizon of tob.Parts.Restored. Later snapshots
@@ -77,11 +77,11 @@ func (h *host) replayOnceCopied() error {
 	}
 	// The lock keeps out each snapshot below the table. It would have the clients of the restored history.
 	return h.change(func() error {
-		a := h.applier.state
-		if first, _ := h.node.Bounds(); first > 1 || a.Next() > 0 {
+		a, restores := h.applier.state, h.node.Restores()
+		if first, _ := h.node.Bounds(); first > restores.Start() || a.Next() > 0 {
 			return nil // A snapshot brings the state.
 		}
-		if err := a.BeginWith(table); err != nil || a.Next() == 0 {
+		if err := a.BeginWith(table, restores); err != nil || a.Next() == 0 {
 			return err
 		}
 		if err := errors.Join(h.resetReused(), h.claimFolder()); err != nil {

@@ -261,7 +261,7 @@ func TestARestoredReplicaBeginsWithoutAHorizon(t *testing.T) {
 	runRestored(t, nameFor(t, file), backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		client, err := c.Node(1).NewClient(c.ctx)
 		require.NoError(c.t, err)
-		client.Born = 1 // As the client of a newcomer.
+		client.Born = tob.RestoreGap // That is below the first instance.
 		require.Equal(c.t, tob.Delivered, c.at[1].BroadcastPlain(tob.Broadcast{Client: client, Sequence: 1}))
 	})
 }

@@ -41,10 +41,10 @@ var ErrStateBeyondHistory = wait.Outcome("node: the process has a state machine,
 	"by api.NewReplica; for a stopped one, call machine.SalvageBackup: see \"Begin on a backup\" in " +
 	"docs/machines.md")
 
-// checkHistoryRestores returns ErrStateBeyondHistory unless a history from the instance first on is all that
-// its process needs. Snapshots says whether the process takes any.
-func checkHistoryRestores(variant string, snapshots bool, first register.Instance) error {
-	if namesReplica(variant) || snapshots && first > 1 {
+// checkHistoryRestores returns ErrStateBeyondHistory unless its history is all that a process needs.
+// Snapshots says whether the process takes any.
+func checkHistoryRestores(variant string, snapshots, truncated bool) error {
+	if namesReplica(variant) || snapshots && truncated {
 		return ErrStateBeyondHistory
 	}
 	return nil
@@ -89,7 +89,7 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 		return backup.Summary{}, err
 	}
 	h.First, h.Next = n.Bounds()
-	h.Decided = h.Next
+	h.Decided, h.Restores = h.Next, n.Restores()
 	if err := n.checkHistoryRestores(h.First); err != nil { // The process may have truncated meanwhile.
 		return backup.Summary{}, err
 	}
@@ -97,10 +97,11 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 }
 
 func (n *Node) checkHistoryRestores(first register.Instance) error {
-	if err := checkHistoryRestores(n.config.Variant, n.config.Storage.Imaged, first); err != nil {
+	truncated := first > n.Restores().Start()
+	if err := checkHistoryRestores(n.config.Variant, n.config.Storage.Imaged, truncated); err != nil {
 		return err
 	}
-	if converted := n.knownFollowers(); first > 1 && len(converted) > 0 {
+	if converted := n.knownFollowers(); truncated && len(converted) > 0 {
 		return fmt.Errorf("%w (%v itself is not converted: take that backup at %v)",
 			ErrStateBeyondHistory, n.id, converted[0])
 	}
@@ -111,6 +112,8 @@ func (n *Node) checkHistoryRestores(first register.Instance) error {
 func (n *Node) backupPart(
 	ctx context.Context, w io.Writer, h backup.Header, from register.Instance,
 ) (backup.Summary, error) {
+	stored, _ := n.Restores().Stored(tob.Position{Instance: from})
+	from = stored.Instance
 	batches, err := n.Batches(from)
 	if first, _ := n.Bounds(); from < first && len(batches) == 0 {
 		err = &TruncatedError{From: tob.Position{Instance: from}, First: first}
@@ -119,7 +122,7 @@ func (n *Node) backupPart(
 		return backup.Summary{}, err
 	}
 	h.Source, h.First, h.Next = backup.Process, from, from+register.Instance(len(batches))
-	h.Decided = h.Next
+	h.Decided, h.Restores = h.Next, n.Restores()
 	return backup.Write(ctx, w, h, func(to *backup.Writer) (err error) {
 		for _, batch := range batches {
 			err = cmp.Or(err, to.Batch(batch))

@@ -101,7 +101,7 @@ func (n *Node) status() Status {
 	s := Status{
 		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
 		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
-		FirstBatch: first, NextBatch: next, LastChange: n.loop.change,
+		FirstBatch: n.Restores().Shown(first), NextBatch: next, LastChange: n.loop.change,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Clients: n.loop.parts.TOB().Clients(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),

@@ -64,15 +64,16 @@ func (r *broadcasts) tail(ctx context.Context, s *session, known []history.Entry
 	}
 	var entries []history.Entry
 	for in := from.Instance; ; {
-		batches, err := ownBatches(ctx, s, in)
+		h, batches, err := ownBatches(ctx, s, in)
 		if client.Retryable(err) {
 			return entries, nil
 		}
 		if err != nil || len(batches) == 0 {
 			return entries, err
 		}
+		in = h.First
 		for _, batch := range batches {
-			at := tob.Position{Instance: in}
+			at := tob.Position{Instance: h.Restores.Shown(in)}
 			for messages := tob.Scan(batch); messages.Next(); at.Offset++ {
 				m := messages.Message()
 				if !at.Less(from) && !slices.Contains(r.Liars, m.Client.Process) {
@@ -86,19 +87,20 @@ func (r *broadcasts) tail(ctx context.Context, s *session, known []history.Entry
 
 // ownBatches returns some batches that a process has delivered, from an instance on. It asks for a part of a
 // stale backup, because a read of the deliveries would wait for a quorum.
-func ownBatches(ctx context.Context, s *session, from register.Instance) ([]register.Value, error) {
+func ownBatches(
+	ctx context.Context, s *session, from register.Instance,
+) (h backup.Header, batches []register.Value, err error) {
 	path := fmt.Sprintf("/v1/backup?stale=true&from=%d", uint64(from))
 	answer, err := s.client.Do(ctx, http.MethodGet, path, nil, nil)
 	if err != nil {
-		return nil, err
+		return h, nil, err
 	}
 	defer answer.Body.Close() //nolint:errcheck // It is only read.
 	part, err := io.ReadAll(answer.Body)
 	if err != nil {
-		return nil, &client.UnreachableError{URL: s.client.BaseURL(), Err: err}
+		return h, nil, &client.UnreachableError{URL: s.client.BaseURL(), Err: err}
 	}
-	var batches []register.Value
-	_, err = backup.Read(context.WithoutCancel(ctx), bytes.NewReader(part), func(r *backup.Reader) error {
+	read, err := backup.Read(context.WithoutCancel(ctx), bytes.NewReader(part), func(r *backup.Reader) error {
 		for batch, err := range r.Batches() {
 			if err != nil {
 				return err
@@ -107,7 +109,7 @@ func ownBatches(ctx context.Context, s *session, from register.Instance) ([]regi
 		}
 		return nil
 	})
-	return batches, err
+	return read.Header, batches, err
 }
 
 // settle is the phase without faults (TT2, TT3).

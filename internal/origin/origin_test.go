@@ -30,7 +30,16 @@ func TestTheFormatsOfAnOrigin(t *testing.T) {
 	require.NoError(t, err)
 	expect("origin/origin.json", `{"backup":"7/000000ab"}`, "mixed")
 
-	require.NoError(t, origin.File{Format: 2, Backup: "2/000000ab"}.Write(fs, dir))
+	require.NoError(t, origin.File{Format: 3, Backup: "2/000000ab"}.Write(fs, dir))
 	_, err = origin.Read(fs, dir)
-	require.ErrorContains(t, err, "format 2")
+	require.ErrorContains(t, err, "format 3")
+
+	const twice = "1099511627790/000000ab+7+1099511627790"
+	require.NoError(t, origin.Of(1<<40+14, 0xab, 7, 1<<40+14).Write(fs, dir))
+	require.NoError(t, origin.Learn(fs, dir, twice))
+	for _, name := range []string{"origin.json", "lineage.json"} {
+		expect(name, `{"format":2,"backup":"`+twice+`"}`, twice)
+	}
+	require.EqualValues(t, 2<<40+14, origin.First(twice))
+	require.Len(t, origin.Restores(twice), 2)
 }

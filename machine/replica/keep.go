@@ -6,6 +6,7 @@ import (
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob"
 )
 
 // keeping is the state of saving the machine and of dropping its history.
@@ -82,7 +83,8 @@ func (p *Part) snapshotIfDue(v view) {
 }
 
 func (p *Part) syncIfDue(v view) {
-	first := v.applied.Synced == 1 && v.applied.Next > 1 // From then on a start notices an empty database.
+	// After the first sync of a whole history, a start notices an empty database.
+	first := v.applied.Synced%tob.RestoreGap == 1 && v.applied.Next > v.applied.Synced
 	due := first || p.due(v, p.config.ImageBytes) || v.applied.MarkBytes >= state.SyncMarkBytes
 	if !due || !v.durable() || p.syncing {
 		return

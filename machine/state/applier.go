@@ -41,6 +41,8 @@ type Config struct {
 	Digested func(err error)
 	// First is the first instance of the history, or 0. Recover changes no file for a state below it.
 	First register.Instance
+	// Restores say where a whole history begins, and give its commands the positions that they had before.
+	Restores tob.Restores
 	// Owner names the replica in each mark and each OwnSnapshot, unless it is empty.
 	Owner string
 	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error
@@ -90,8 +92,9 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		return nil, err
 	}
 	_, durable := m.(Durable)
+	truncated := c.First > c.Restores.Start()
 	// A Restore that meets damage leaves no state. It must not cost a database, or the replay of a history.
-	for b := f.Newest(); b.Next > a.Next() && (durable || c.First <= 1); b = f.Newest() {
+	for b := f.Newest(); b.Next > a.Next() && (durable || !truncated); b = f.Newest() {
 		if !errors.Is(Verify(f, b), ErrDamaged) || f.Newest() == b {
 			break
 		}
@@ -102,32 +105,35 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		} else if err == nil && a.Next() >= c.First {
 			return a, nil
 		}
-	} else if empty && c.First <= 1 {
+	} else if empty && !truncated {
 		if a.blank = c.FromBackup; !a.blank {
-			a.adopt(Head{}.Founding(1, c.FirstVersion))
+			a.adopt(Head{}.Founding(c.Restores.Start(), c.FirstVersion))
 		}
 	}
 	if a.Next() >= c.First {
 		err = a.syncNow()
 		return a, err
 	}
-	if a.missing == "" && c.First > 1 {
+	if a.missing == "" && truncated {
 		a.missing = fmt.Sprintf("the folder of the snapshots has no state from instance %d on, where the "+
 			"history begins", c.First)
 	}
 	return a, nil
 }
 
-// BeginWith lifts Config.FromBackup, and sets Config.Table. If the machine is still empty, Next is then 1.
-// Otherwise it does nothing.
-func (a *Applier) BeginWith(table tob.Checkpoint) error {
+// BeginWith lifts Config.FromBackup, and sets Config.Table and Config.Restores. If the machine is still
+// empty, it is then AtStart. Otherwise BeginWith does nothing.
+func (a *Applier) BeginWith(table tob.Checkpoint, restores tob.Restores) error {
 	if !a.blank {
 		return nil
 	}
-	a.blank, a.config.Table = false, table
-	a.adopt(Head{}.Founding(1, a.config.FirstVersion))
+	a.blank, a.config.Table, a.config.Restores = false, table, restores
+	a.adopt(Head{}.Founding(restores.Start(), a.config.FirstVersion))
 	return a.syncNow()
 }
+
+// AtStart reports whether the machine is before the first instance of a whole history.
+func (a *Applier) AtStart() bool { return a.Next() == a.config.Restores.Start() }
 
 // Missing says what Recover has found missing or too old. It is empty if there was nothing.
 func (a *Applier) Missing() string { return a.missing }
@@ -153,7 +159,8 @@ func (a *Applier) Apply(batch register.Value) ([]Outcome, error) {
 	clear(a.outcomes)
 	clear(a.holders)
 	a.sums, a.outcomes = a.sums[:0], a.outcomes[:0]
-	a.batch = Batch{applier: a, messages: tob.Scan(batch), next: tob.Position{Instance: a.Next()}}
+	shown := tob.Position{Instance: a.config.Restores.Shown(a.Next())}
+	a.batch = Batch{applier: a, messages: tob.Scan(batch), next: shown}
 	a.batch.version, a.batch.time = a.agreed.Version, a.agreed.Now()
 	if a.order.Deliver(batch); a.order.Next() == a.config.Table.Next {
 		a.order = tob.NewClients(a.config.Order, a.config.Preordered, a.config.Table)
@@ -290,7 +297,7 @@ func (a *Applier) Restore(b Base) error {
 	return a.trustMark()
 }
 
-// Reset gives the machine the body of an image of its first state. Next must be 1.
+// Reset gives the machine the body of an image of its first state. It must be AtStart.
 func (a *Applier) Reset(body io.Reader) error { return a.restoreMachine(body, a.last) }
 
 // restoreMachine gives the machine the body of an image.

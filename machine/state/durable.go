@@ -62,7 +62,7 @@ func (a *Applier) openDurable() (empty bool, err error) {
 	if len(marked) > 0 {
 		return false, a.openMark(marked, head)
 	}
-	if head.Order.Next > 1 { // The founding head is stored before the first mark.
+	if head.Order.Next > a.config.Restores.Start() { // The founding head is stored before the first mark.
 		a.missing = fmt.Sprintf("the database is empty, but the stored head is at instance %d",
 			head.Order.Next)
 	}

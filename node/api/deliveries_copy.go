@@ -18,6 +18,8 @@ type copier struct {
 	names   envelope.Names
 	out     outlet
 
+	restores tob.Restores // From and at count as the history does.
+
 	in    buffer
 	at    tob.Position // Of the next message.
 	part  []byte       // The unread bytes that in has of the current batch.
@@ -57,12 +59,20 @@ func (c *copier) load(offset int) (found bool, err error) {
 		c.parts = make([][]byte, 0, most)
 	}
 	parts, rest, err := c.node.CopyBatches(c.parts, p, c.at.Instance, offset)
-	if truncated, ok := errors.AsType[*node.TruncatedError](err); ok && c.at.Less(c.from) {
-		truncated.From = c.from
+	if _, below := errors.AsType[*node.TruncatedError](err); below {
+		if c.from.Less(c.at) {
+			c.from = c.at
+		}
+		if c.from, err = c.node.Locate(c.from); err != nil {
+			return false, err
+		}
+		c.at.Instance = c.from.Instance
+		return c.load(offset)
 	}
 	if len(parts) == 0 {
 		return false, err
 	}
+	c.restores = c.node.Restores()
 	c.part, c.whole, c.end, c.rest = parts[0], parts[1:], offset+len(parts[0]), rest
 	return true, nil
 }
@@ -154,10 +164,11 @@ func (c *copier) message(client string, sequence uint64, size int) error {
 	if err := out.room(); err != nil {
 		return err
 	}
+	shown := tob.Position{Instance: c.restores.Shown(c.at.Instance), Offset: c.at.Offset}
 	if c.msgpack {
-		out.bytes = envelope.AppendDelivery(out.bytes, c.at, client, sequence, size)
+		out.bytes = envelope.AppendDelivery(out.bytes, shown, client, sequence, size)
 	} else {
-		out.bytes = envelope.AppendLineHead(out.bytes, c.at, client, sequence)
+		out.bytes = envelope.AppendLineHead(out.bytes, shown, client, sequence)
 	}
 	for size > 0 {
 		if err := c.need(min(size, group)); err != nil {

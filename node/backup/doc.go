@@ -17,11 +17,13 @@
 //
 // Assumption: the checksums detect accidents, not forgery.
 //
-// # Format 1
+// # Formats 1 and 2
 //
 // A backup is an image. Its head is the Header as JSON. Its body is records, each after its length as a
 // uvarint:
 //
 //	broadcast   the batch of each instance from First to Next − 1: frames of package tob, perhaps none
 //	store       an item: version (uvarint), length of the key (uvarint), key, value of package kv
+//
+// Format 2 adds Header.Restores, without which a restore would renumber the messages.
 package backup

@@ -11,10 +11,14 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob"
 )
 
-// Format is the version of the header and the records.
-const Format = 1
+// Format is the version of the header and the records. A header with Restores has RestoresFormat instead.
+const (
+	Format         = 1
+	RestoresFormat = 2
+)
 
 // Kind says what a backup holds.
 type Kind string
@@ -55,6 +59,8 @@ type Header struct {
 	First   register.Instance `json:"first,omitempty"`
 	Decided register.Instance `json:"decided,omitempty"`
 	Next    register.Instance `json:"next,omitempty"`
+	// Restores are those that a history has been through. They give the positions of its messages.
+	Restores tob.Restores `json:"restores,omitempty"`
 
 	// Snapshot says that all items of a store are of one moment.
 	Snapshot bool `json:"snapshot,omitempty"`
@@ -75,8 +81,15 @@ var suffix = regexp.MustCompile(infix + `([0-9a-f]{12})$`)
 func (h Header) stamped() Header {
 	id := make([]byte, idBytes)
 	_, _ = rand.Read(id) // It never fails.
-	h.Format, h.ID, h.Taken = Format, hex.EncodeToString(id), time.Now().UTC().Truncate(time.Second)
+	h.Format, h.ID, h.Taken = h.format(), hex.EncodeToString(id), time.Now().UTC().Truncate(time.Second)
 	return h
+}
+
+func (h Header) format() int {
+	if len(h.Restores) > 0 {
+		return RestoresFormat
+	}
+	return Format
 }
 
 func decodeHeader(head []byte) (h Header, err error) {
@@ -84,9 +97,9 @@ func decodeHeader(head []byte) (h Header, err error) {
 		return h, ErrImage
 	}
 	err = json.Unmarshal(head, &h)
-	if h.Format > Format {
-		return h, fmt.Errorf("it has format %d: expected %d: use the version of Paxon that wrote it",
-			h.Format, Format)
+	if h.Format > RestoresFormat {
+		return h, fmt.Errorf("it has format %d: expected at most %d: use the version of Paxon that wrote it",
+			h.Format, RestoresFormat)
 	}
 	if err == nil {
 		err = h.check()
@@ -100,8 +113,8 @@ func decodeHeader(head []byte) (h Header, err error) {
 func (h Header) check() error {
 	id, _ := Origin(infix + h.ID)
 	switch {
-	case h.Format != Format:
-		return fmt.Errorf("format %d: expected %d", h.Format, Format)
+	case h.Format != h.format():
+		return fmt.Errorf("format %d: expected %d", h.Format, h.format())
 	case id == "" || id != h.ID:
 		return fmt.Errorf("id %.40q: expected %d hexadecimal digits", h.ID, 2*idBytes)
 	case h.Kind != Broadcast && h.Kind != Store:

@@ -107,6 +107,7 @@ func TestEachProcessLearnsWhereTheBackupEnds(t *testing.T) {
 		want := send(old, 1, 3, "old")
 		require.Zero(t, old.Node(1).RestoredAt())
 		b := take(t, old.Node(1))
+		b.earlier = true
 		c := b.restore(t, nodetest.Config{Processes: 2, Spares: 2})
 		add(t, c, 1, 3)
 		want = requireOneOrder(t, c, want, 1, 2, 3)

@@ -26,7 +26,7 @@ func TestAStaleBackupHasExactlyWhatItsProcessHasDelivered(t *testing.T) {
 					var b bytes.Buffer
 					s, err := old.Node(leader).Backup(t.Context(), &b, node.BackupOptions{Stale: true})
 					require.NoError(t, err)
-					return taken{s, b.Bytes()}
+					return taken{Summary: s, file: b.Bytes()}
 				}
 				want := send(old, leader, 5, "delivered")
 				old.Isolate(leader)

@@ -35,7 +35,7 @@ func TestACrashOfAllInWinterLosesOnlyTheLastSecond(t *testing.T) {
 			require.NoError(t, err)
 			require.NoError(t, survivor.Close())
 			if s.Decided > longest.Decided {
-				longest = taken{s, b.Bytes()}
+				longest = taken{Summary: s, file: b.Bytes()}
 			}
 		}
 		c := longest.restore(t, nodetest.Config{Processes: 1})

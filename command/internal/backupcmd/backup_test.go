@@ -26,6 +26,7 @@ import (
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob"
 )
 
 func command(t *testing.T, to ...string) *Backup {
@@ -140,7 +141,7 @@ func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
 
 	_, again := piped(t, &Backup{Dir: dir})
 	require.Equal(t, backup.Directory, again.Source)
-	require.Equal(t, []any{s.Next, s.Entries}, []any{again.Next, again.Entries})
+	require.Equal(t, []any{s.Next + tob.RestoreGap, s.Entries}, []any{again.Next, again.Entries})
 }
 
 func TestAStoreWithAPassword(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"iter"
 	"regexp"
 	"slices"
+	"strings"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
@@ -143,6 +144,9 @@ func gapOf(err error, from tob.Position) *gap {
 func (o Tail) skip(from tob.Position, g *gap) error {
 	if g.first.Instance == 0 {
 		return g.err
+	}
+	if strings.Contains(g.err.Error(), "beyond the backup") { // That skips nothing.
+		return o.resumeAt(g.first, g.err)
 	}
 	return o.resumeAt(g.first, fmt.Errorf("%w; that skips the messages from %v up to there", g.err, from))
 }

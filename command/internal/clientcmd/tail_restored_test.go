@@ -9,20 +9,33 @@ import (
 
 	"paxon/node"
 	"paxon/node/api"
+	"paxon/node/backup"
 	"paxon/node/nodetest"
 )
 
-// The backup has a message at 1/0. The old cluster went on, and the restored one has three more.
-func TestTailRefusesAPositionThatARestoreMayHaveLost(t *testing.T) {
+// tailing reads at a restored cluster, and returns the payloads.
+type tailing func(from string, follow bool, flags ...string) (string, error)
+
+// tailRestored has a backup with a message at 1/0. The restored cluster has three more. Earlier builds leave
+// no gap before them.
+func tailRestored(t *testing.T, gap bool) (read tailing, name string) {
+	t.Helper()
 	old := nodetest.New(t, nodetest.Config{Processes: 1})
 	old.Broadcast(1, []byte("a"))
 	var file bytes.Buffer
 	taken, err := old.Node(1).Backup(t.Context(), &file, node.BackupOptions{Stale: true})
 	require.NoError(t, err)
-	name := taken.Name("demo")
+	name = taken.Name("demo")
 	restored := nodetest.New(t, nodetest.Config{Processes: 1, Open: func(c node.Config) (*node.Node, error) {
 		c.Cluster = name
-		_, err := node.Restore(t.Context(), c, &file)
+		var err error
+		if gap {
+			_, err = node.Restore(t.Context(), c, &file)
+		} else {
+			_, err = backup.Read(t.Context(), &file, func(r *backup.Reader) error {
+				return node.RestoreHistory(c, 1, r.Batches())
+			})
+		}
 		require.NoError(t, err)
 		return node.Open(c)
 	}})
@@ -30,13 +43,32 @@ func TestTailRefusesAPositionThatARestoreMayHaveLost(t *testing.T) {
 		restored.Broadcast(1, []byte(m))
 	}
 	to := []string{serving(t, api.New(restored.Node(1)))}
-	read := func(from string, follow bool, flags ...string) (string, error) {
+	return func(from string, follow bool, flags ...string) (string, error) {
 		var out strings.Builder
 		o := &Tail{From: from, NoFollow: !follow, Format: "text"}
 		aim(t, &o.Connection, to, flags...)
 		err := o.Run(t.Context(), &out, t.Logf)
 		return strings.Join(strings.Fields(out.String()), ""), err
+	}, name
+}
+
+func TestTailContinuesAfterARestoreUnlessItsPositionIsLost(t *testing.T) {
+	read, _ := tailRestored(t, true)
+	for _, flags := range [][]string{nil, {"--liars", "0"}} {
+		for from, want := range map[string]string{"1/0": "abcd", "2/0": "bcd", "1099511627778/1": "cd"} {
+			got, err := read(from, false, flags...)
+			require.NoError(t, err)
+			require.Equal(t, want, got)
+		}
+		got, err := read("2/1", true, flags...)
+		require.ErrorContains(t, err, "discard what you have read from 2/0 on")
+		require.ErrorContains(t, err, "--from 1099511627778/0")
+		require.Empty(t, got)
 	}
+}
+
+func TestTailRefusesAPositionThatARestoreMayHaveLost(t *testing.T) {
+	read, name := tailRestored(t, false)
 	for _, flags := range [][]string{nil, {"--liars", "0"}} {
 		for from, want := range map[string]string{"1/0": "abcd", "1/1": "bcd", "2/0": "bcd"} {
 			got, err := read(from, false, flags...)

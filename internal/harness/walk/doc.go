@@ -12,6 +12,7 @@
 //
 //	OW1 One order  all processes and backups have the same order, with everything that was acknowledged,
 //	               and nothing whose broadcast has failed with node.ErrNotSent;
+//	               a restored broadcast keeps the positions of its backup, and refuses those beyond;
 //	               all processes have the same configurations, and none reports a difference
 //	OW2 Serves     a majority that runs with its data serves, and no command takes the service away;
 //	               each process serves then, unless plain broadcast has dropped the history that it needs;

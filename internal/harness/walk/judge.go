@@ -8,6 +8,8 @@ import (
 
 	"paxon/node"
 	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
 )
 
 // able reports whether a process runs within reach, with the history that it needs.
@@ -147,6 +149,9 @@ func (o *operator) probe() error {
 			return fmt.Errorf("%v answers no read: %w", id, err)
 		}
 		o.compare(id.String(), v)
+		if o.origin != nil && o.Subject == Broadcast {
+			o.judgePositions(h, v)
+		}
 		h.proven = true
 	}
 	return nil
@@ -156,8 +161,31 @@ func (o *operator) compare(who string, v view) {
 	if err := o.ledger.compare(who, v); err != nil {
 		o.fail(OneOrder, "%v", err)
 	}
-	if v.first > 1 && !o.Retain && !o.truncated {
+	if v.truncated() && !o.Retain && !o.truncated {
 		o.fail(OneOrder, "%s lacks the instances below %d, and nothing was truncated", who, v.first)
+	}
+}
+
+// judgePositions reads as the readers of the old cluster do. The process has shown a view.
+func (o *operator) judgePositions(h *host, v view) {
+	n, backup := h.program.Node(), o.origin.content
+	beyond := tob.Position{Instance: backup.first + register.Instance(len(backup.instances)), Offset: 1}
+	if read, err := n.Cursor(beyond).Next(); err == nil {
+		o.fail(OneOrder, "%v gives %d messages from %v on, beyond the backup", h.id, len(read), beyond)
+	}
+	for i, values := range backup.instances {
+		in := backup.first + register.Instance(i)
+		if len(values) == 0 || in+tob.RestoreGap < v.first {
+			continue
+		}
+		at := tob.Position{Instance: o.origin.restores.Shown(in)}
+		read, err := n.Cursor(at).Next()
+		if first, _ := n.Bounds(); err != nil && (first > v.first || len(n.Damaged()) > 0 || n.Err() != nil) {
+			return
+		}
+		if len(read) == 0 || read[0].Position != at || valueOf(read[0].Payload) != values[0] {
+			o.fail(OneOrder, "%v does not give %s at its old position %v: %v", h.id, values[0], at, err)
+		}
 	}
 }
 

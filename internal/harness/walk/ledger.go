@@ -15,6 +15,8 @@ type view struct {
 	instances [][]string
 }
 
+func (v view) truncated() bool { return v.first%tob.RestoreGap > 1 }
+
 func listed(values []string) view {
 	v := view{first: 1}
 	for _, value := range values {

@@ -188,7 +188,11 @@ func (o *operator) found(founders int, origin *saved) {
 		jobs: jobs{holders: map[uint64]process.ID{}}, witness: newWitness(),
 	}
 	if origin != nil {
-		o.ledger, o.truncated = newLedger(origin.content), origin.content.first > 1
+		content := origin.content
+		if o.Subject == Broadcast {
+			content.first += tob.RestoreGap
+		}
+		o.ledger, o.truncated = newLedger(content), content.truncated()
 	}
 	for id := range process.ID(founders) {
 		if h := o.newHost(id + 1); v.Roles.Assists(h.id) {

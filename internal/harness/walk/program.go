@@ -45,6 +45,8 @@ type saved struct {
 	file    bytes.Buffer
 	cluster string // The name of a cluster that continues it.
 	content view
+	// restores are those of a history.
+	restores tob.Restores
 }
 
 func (s *saved) reader() *bytes.Reader { return bytes.NewReader(s.file.Bytes()) }

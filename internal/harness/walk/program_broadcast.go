@@ -140,6 +140,7 @@ func (b *broadcaster) backup(ctx context.Context) (*saved, error) {
 func (s *saved) readHistory(ctx context.Context) error {
 	_, err := backup.Read(ctx, s.reader(), func(r *backup.Reader) error {
 		s.cluster, s.content.first = r.Header().Name(clusterName), r.Header().First
+		s.restores = r.Header().Restores
 		for batch, err := range r.Batches() {
 			if err != nil {
 				return err

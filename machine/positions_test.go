@@ -1,0 +1,93 @@
+package machine_test
+
+import (
+	"bytes"
+	"io"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/origin"
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/tob"
+)
+
+// The newcomer p5 begins on the backup too, as it must under a free name.
+func TestPositionsGrowAcrossRestores(t *testing.T) {
+	for _, free := range []bool{false, true} {
+		file, last := backupOf(t, "test", 10), tob.Position{Instance: 1000}
+		for restore, name := range []string{"second", "third"} {
+			if !free {
+				name = nameFor(t, file)
+			}
+			runRestored(t, name, backups{1: file, 2: file, 3: file, 5: file}, func(c *cluster) {
+				require.NoError(c.t, c.bringIn(5))
+				require.True(c.t, last.Less(c.do(c.at[5], "a", restore+2).At))
+				var next bytes.Buffer
+				_, err := c.at[1].Backup(c.ctx, &next)
+				require.NoError(c.t, err)
+				for i := range 20 {
+					last = c.do(c.at[1], "lost", i+1).At
+				}
+				file = next.Bytes()
+			})
+		}
+	}
+}
+
+// An earlier build prepares a founder as this one prepares a newcomer.
+func TestFoundersWithAndWithoutAGap(t *testing.T) {
+	file := backupOf(t, "test", 10)
+	for _, name := range []string{"free", nameFor(t, file)} {
+		for _, mixed := range []bool{false, true} {
+			run(t, nodetest.Config{Spares: 1}, func(c *machine.Config, _ *counter) {
+				c.Node.Cluster = name
+				begun := *c
+				begun.Node.Join = c.Node.Join || !mixed || c.Node.Process == 3
+				if known, _ := origin.Read(c.Node.Storage.FS, c.Node.Dir); known.Backup == "" {
+					assert.NoError(t, machine.Begin(begun, bytes.NewReader(file)))
+				}
+			}, func(c *cluster) {
+				if mixed {
+					c.parted(3, 1, "different builds")
+					return
+				}
+				require.NoError(c.t, c.bringIn(4))
+				require.Less(c.t, uint64(c.do(c.at[4], "a", 2).At.Instance), uint64(tob.RestoreGap))
+			})
+		}
+	}
+}
+
+func TestAFollowerReplaysARestoredHistoryAtItsOldPositions(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 1})
+		want := []tob.Position{c.Broadcast(1, []byte("a"))}
+		for range 2 {
+			var file bytes.Buffer
+			taken, err := c.Node(1).Backup(t.Context(), &file, node.BackupOptions{})
+			require.NoError(t, err)
+			var f *machine.Follower
+			var applied []tob.Position
+			m := newCounter()
+			m.before = func(c machine.Command) { applied = append(applied, c.At) }
+			c = nodetest.New(t, nodetest.Config{Processes: 1, Open: func(n node.Config) (*node.Node, error) {
+				n.Cluster = taken.Name("shop")
+				_, err := node.Restore(t.Context(), n, &file)
+				require.NoError(t, err)
+				f, err = machine.Follow(machine.Config{Node: n}, m)
+				require.NoError(t, err)
+				return f.Node(), nil
+			}})
+			want = append(want, c.Broadcast(1, []byte("a")))
+			require.NoError(t, f.CatchUp(t.Context()))
+			require.Equal(t, want, applied)
+			_, err = f.Backup(t.Context(), io.Discard)
+			require.NoError(t, err)
+		}
+	})
+}
