@@ -2,6 +2,7 @@ package redis
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -31,4 +32,19 @@ func TestKV9TheFirstReadFindsNoOverdueKey(t *testing.T) {
 			require.False(t, item.Exists, "all processes must see the deletion")
 		}
 	}
+}
+
+func TestKV9ALifetimeGetsTheDateOfItsChange(t *testing.T) {
+	date := time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)
+	synctest.Test(t, func(t *testing.T) {
+		engine := kvtest.NewMemory()
+		s := quietServer(t, engine)
+		s.config.Expiry.UseClocks(func() kv.Clocks { return kv.Clocks{Count: 2, Latest: date} })
+		require.Equal(t, "+OK\r\n", s.ask("SET a 1 EX 60"))
+		item, err := engine.Read(t.Context(), "a")
+		require.NoError(t, err)
+		v, err := kv.Decode(item.Value)
+		require.NoError(t, err)
+		require.EqualValues(t, date.UnixMilli()+1, v.Mark)
+	})
 }

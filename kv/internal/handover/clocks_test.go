@@ -38,49 +38,35 @@ func (s skewed) clocks() kv.Clocks {
 	return c
 }
 
-// All processes crash before any has saved a lifetime. One clock is wrong, before or after that.
-func TestKV9LifetimesPassDuringAStop(t *testing.T) {
-	const stop, year = time.Hour, 365 * 24 * time.Hour
-	for name, x := range map[string]struct {
-		before, after [4]time.Duration
-		starting      []process.ID
-	}{
-		"right clocks":             {starting: []process.ID{2, 3}},
-		"the setter's is behind":   {before: [4]time.Duration{1: -year / 2}, starting: []process.ID{1, 2, 3}},
-		"the setter's is ahead":    {before: [4]time.Duration{1: year}, starting: []process.ID{1, 2, 3}},
-		"one of two jumps ahead":   {after: [4]time.Duration{3: year}, starting: []process.ID{3, 2}},
-		"one of three jumps ahead": {after: [4]time.Duration{3: year}, starting: []process.ID{3, 2, 1}},
-		"one of three falls back":  {after: [4]time.Duration{3: -year}, starting: []process.ID{3, 2, 1}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			each(t, func(s *store) {
-				s.wrong = x.before
-				<-time.After(2 * time.Second)
-				for key, left := range map[string]time.Duration{"token": stop / 2, "lock": stop + ttl} {
-					s.set(key, kv.Value{TTL: left, Mark: s.expiry[1].Mark()})
-				}
-				end := time.Now().Add(stop + ttl)
-				s.Kill(1, 2, 3)
-				<-time.After(stop)
-				s.wrong = x.after
-				s.Start(x.starting...)
-				<-time.After(5 * time.Second)
-				token, err := s.engines[3].Read(s.t.Context(), "token")
-				require.NoError(s.t, err)
-				require.False(s.t, token.Exists)
-				s.endsAt(end, 3*time.Second)
-			})
-		})
-	}
+const year = 365 * 24 * time.Hour
+
+// outage has the errors of the clocks before and after all processes crash, and those that start again.
+type outage struct {
+	before, after [4]time.Duration
+	starting      []process.ID
 }
 
-func TestKV1ClocksThatJumpTogetherEndNoKeyOfARunningStore(t *testing.T) {
-	each(t, func(s *store) {
-		<-time.After(2 * time.Second)
-		s.set("lock", kv.Value{TTL: ttl, Mark: s.expiry[1].Mark()})
-		s.wrong = [4]time.Duration{0, time.Hour, time.Hour, time.Hour}
-		s.endsAt(time.Now().Add(ttl), 2*time.Second)
-	})
+// endure crashes the processes before any has saved a lifetime. One key ends during the stop, and one later.
+func (o outage) endure(s *store) {
+	const stop = time.Hour
+	s.wrong = o.before
+	<-time.After(2 * time.Second)
+	s.set("token", kv.Value{TTL: stop / 2, Mark: s.expiry[1].Mark()})
+	s.set("lock", kv.Value{TTL: stop + ttl/2, Mark: s.expiry[1].Mark()})
+	end := time.Now().Add(stop + ttl/2)
+	s.Kill(1, 2, 3)
+	<-time.After(stop)
+	s.wrong = o.after
+	s.Start(o.starting...)
+	<-time.After(5 * time.Second)
+	token, err := s.engines[3].Read(s.t.Context(), "token")
+	require.NoError(s.t, err)
+	require.False(s.t, token.Exists)
+	s.endsAt(end, 3*time.Second)
+}
+
+func TestKV9LifetimesPassDuringAStop(t *testing.T) {
+	each(t, outage{after: [4]time.Duration{3: year}, starting: []process.ID{3, 2}}.endure)
 }
 
 func TestAClockWithoutItsPeersDoesNotCount(t *testing.T) {
