@@ -272,6 +272,10 @@ func (o *operation) recovered(s State) []Outcome {
 	return nil
 }
 
+// restoredRounds is a number that only the rounds of a restored cluster reach: its host has set their floor
+// to the time in microseconds.
+const restoredRounds = 1 << 49
+
 // apply applies one change.
 func (o *operation) apply(c Change, s State, round register.Round) (State, Outcome) {
 	n := c.Apply(s)
@@ -282,10 +286,10 @@ func (o *operation) apply(c Change, s State, round register.Round) (State, Outco
 		return s, Outcome{Status: TooLarge, State: s, Result: n.Result}
 	}
 	version := s.Version + 1
-	if s.Version == 0 {
-		// The key may have had versions before it was collected. They were below the number of every round
-		// now.
-		version = round.Number
+	if s.Version == 0 || round.Number >= restoredRounds {
+		// The key may have had versions before it was collected, or in a cluster before a restore. They were
+		// below the number of every round now.
+		version = max(version, round.Number)
 	}
 	s = State{Version: version, Exists: n.Exists, marks: s.marks}
 	if n.Exists {

@@ -61,6 +61,7 @@ func (h *host) change(do func() error) error {
 	err := do()
 	if a.state != nil {
 		a.progress.follow(a.state)
+		h.outbox.follow(a.state)
 	}
 	return err
 }

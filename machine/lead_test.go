@@ -14,7 +14,6 @@ import (
 	"paxon/machine"
 	"paxon/machine/state"
 	"paxon/node"
-	"paxon/node/backup"
 	"paxon/node/nodetest"
 	"paxon/node/storage"
 	"paxon/omega"
@@ -430,10 +429,11 @@ func TestARestoredClusterHasHigherTermsThanTheLostOnes(t *testing.T) {
 		require.NoError(c.t, machine.SalvageBackup(c.ctx, s, 0, newCounter(), &salvaged))
 		require.NoError(c.t, s.Close())
 	})
-	for want, from := range map[uint64][]byte{lost: file.Bytes(), lost + 1: salvaged.Bytes()} {
+	for _, from := range [][]byte{file.Bytes(), salvaged.Bytes()} {
 		begin := beginning(t, from, map[process.ID]bool{1: true})
 		run(t, nodetest.Config{Processes: 1}, begin, func(c *cluster) {
-			require.Equal(c.t, backup.Gap+want, term(c))
+			began := uint64(time.Now().UnixMicro())
+			require.InDelta(c.t, began, term(c), 1e6)
 		})
 	}
 }

@@ -13,7 +13,6 @@ import (
 
 	"paxon/machine"
 	"paxon/node"
-	nodebackup "paxon/node/backup"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
@@ -184,7 +183,7 @@ func TestTermVersionAndTimeGoOnFromBackups(t *testing.T) {
 			require.Equal(c.t, []any{last.Time, uint32(2)}, []any{first.Time, first.Version})
 			require.Zero(c.t, c.status(1).Holder, "p1 of the new cluster is another process")
 			j := c.next(c.lead(c.ctx, 2))
-			require.EqualValues(c.t, nodebackup.Gap+2, j.Number())
+			require.Equal(c.t, first.Floor+1, j.Number())
 			c.do(j, "a", 2)
 		})
 	}

@@ -93,27 +93,28 @@ func (e *Engine) commit(key string, batch []*operation) ([]*operation, error) {
 			return nil, nil
 		}
 		local := e.replica.item(key)
+		c := swap(key, local, e.evaluate(batch, local))
 		// A command that was submitted is awaited in any case: a retry must know that it has failed.
-		found, err := e.execute(batch[0].ctx, context.Background(), swap(key, local, evaluate(batch, local)))
+		found, err := e.execute(batch[0].ctx, context.Background(), c)
 		switch {
 		case err != nil && batch[0].abandoned():
 		case err != nil, found.Version == local.Version:
 			return batch, err
-		case evaluate(batch, found).Version == found.Version: // The command has served as a read.
+		case e.evaluate(batch, found).Version == found.Version: // The command has served as a read.
 			return batch, nil
 		}
 	}
 }
 
 // evaluate runs operations in turn on an item, notes their outcomes, and returns the last item.
-func evaluate(batch []*operation, item kv.Item) kv.Item {
+func (e *Engine) evaluate(batch []*operation, item kv.Item) kv.Item {
 	for _, o := range batch {
 		next := item
 		if o.f != nil {
 			next, o.result = o.f(item)
 		}
 		if !item.Same(next) {
-			item = kv.Item{Exists: next.Exists, Version: item.Version + 1, Value: next.Value}
+			item = kv.Item{Exists: next.Exists, Version: max(item.Version, e.floor) + 1, Value: next.Value}
 		}
 		o.item = item
 	}

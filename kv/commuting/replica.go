@@ -151,6 +151,16 @@ func (r *replica) keys() (keys []string) {
 	return keys
 }
 
+// highest is the highest version of any key.
+func (r *replica) highest() (version uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, item := range r.each {
+		version = max(version, item.Version)
+	}
+	return version
+}
+
 func (r *replica) count() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()

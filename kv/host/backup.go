@@ -7,7 +7,6 @@ import (
 	"io"
 	"iter"
 	"sync"
-	"time"
 
 	"paxon/internal/items"
 	"paxon/kv"
@@ -44,7 +43,7 @@ func newBackups(c Config, engine engine, expiry *kv.Expiry) *backups {
 // that was acknowledged before the call. With the engine ordered, all items are of one moment. With the
 // others, each is of a moment during the call. Restore begins a new cluster on it.
 //
-// The versions in the backup are raised: see backup.Raise.
+// Each item has a new version in the backup, which the store has not given out.
 func (p *Process) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
 	return p.backups.take(ctx, w)
 }
@@ -53,54 +52,20 @@ func (b *backups) take(ctx context.Context, w io.Writer) (backup.Summary, error)
 	b.taking.Lock()
 	defer b.taking.Unlock()
 	return backup.Write(ctx, w, b.header, func(to *backup.Writer) error {
-		out := raising{to: to}
-		err := b.items(ctx, func(key string, item kv.Item) error {
+		return b.items(ctx, func(key string, item kv.Item) error {
 			if v, err := kv.Decode(item.Value); err == nil && v.TTL > 0 {
 				v.TTL, v.Mark = b.expiry.RemainingUnseen(key, item), b.expiry.Mark()
 				item.Value = v.Encode()
 			}
-			return out.add(key, item)
+			return add(to, key, item)
 		})
-		if err != nil || out.used {
-			return err
-		}
-		version, err := b.freshVersion(ctx)
-		if err != nil {
-			return err
-		}
-		return out.add(placeholder(version))
 	})
 }
 
-// freshVersion returns the version that a new key would get. No engine tells it without a change.
-func (b *backups) freshVersion(ctx context.Context) (version uint64, err error) {
-	key, item := placeholder(0)
-	err = items.Patiently(ctx, 0, func(ctx context.Context) error {
-		b.engine.Begin(ctx, key, func(kv.Item) (kv.Item, any) { return item, nil })
-		gone, _, err := b.engine.Begin(ctx, key, func(kv.Item) (kv.Item, any) { return kv.Item{}, nil })()
-		version = gone.Version
-		return err
-	})
-	return version, err
-}
-
-// raising writes the items of a backup, each with a version far above its own. Clients keep the versions that
-// the store gives out after the backup, so a restored store must not repeat them.
-type raising struct {
-	to   *backup.Writer
-	used bool
-}
-
-func (r *raising) add(key string, item kv.Item) error {
-	r.used = true
-	return r.to.Item(backup.Item{Key: key, Version: backup.Raise(item.Version), Value: item.Value})
-}
-
-// placeholder returns the only item in the backup of an empty store. A restore, by any build, continues above
-// the highest version that it finds. The item expires at once.
-func placeholder(version uint64) (key string, item kv.Item) {
-	value := kv.Value{TTL: time.Millisecond}
-	return "\x00paxon:version", kv.Item{Exists: true, Version: version, Value: value.Encode()}
+// add writes an item with a new version. The old one may not be its own: a survivor can have voted for a
+// change that the cluster has replaced by another. And a build without a floor counts on from these versions.
+func add(to *backup.Writer, key string, item kv.Item) error {
+	return to.Item(backup.Item{Key: key, Version: backup.Floor(item.Version), Value: item.Value})
 }
 
 // items calls see with each item that exists.
@@ -123,11 +88,7 @@ func Salvage(ctx context.Context, s *node.Survivor, w io.Writer) (backup.Summary
 	h.Variant = engineOf(s.Identity.Variant)
 	h.Snapshot = h.Variant == OrderedEngine
 	return backup.Write(ctx, w, h, func(to *backup.Writer) error {
-		out := raising{to: to}
-		if err := salvageItems(ctx, s, out.add); err != nil || out.used {
-			return err
-		}
-		return out.add(placeholder(1))
+		return salvageItems(ctx, s, func(key string, item kv.Item) error { return add(to, key, item) })
 	})
 }
 
@@ -149,6 +110,8 @@ func salvageItems(ctx context.Context, s *node.Survivor, see seeing) error {
 
 // Restore prepares the empty directory of a process for a new cluster with the items of a backup. The engine
 // must be named, and may be another than before. The rules and the errors are those of node.Restore.
+//
+// The Logger gets a warning if the backup has a spread set, and the process lacks SplitCommands.
 func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error) {
 	if err := cmp.Or(node.CheckFounder(c.Join), c.Check()); err != nil {
 		return backup.Summary{}, err
@@ -161,10 +124,10 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 			return missingEngine(fmt.Sprintf("missing, for a backup of the engine %.40q", b.Header().Variant))
 		}
 		if recovery, ok := recoveryOf(c.Engine); ok {
-			return commuting.Restore(c.broadcast(), recovery, dated(b))
+			return commuting.Restore(c.broadcast(), recovery, c.warnOfSpread(dated(b)))
 		}
 		if c.onRegisters() {
-			return node.RestoreRegisters(c.registers(), dated(b))
+			return node.RestoreRegisters(c.registers(), c.warnOfSpread(dated(b)))
 		}
 		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, joined(dated(b)))
 	})
@@ -178,6 +141,25 @@ func dated(b *backup.Reader) iter.Seq2[backup.Item, error] {
 		for item, err := range b.Items() {
 			if v, _ := kv.Decode(item.Value); v.TTL > 0 && h.Source != backup.Directory {
 				item.Value = v.Since(h.Taken).Encode()
+			}
+			if !yield(item, err) {
+				return
+			}
+		}
+	}
+}
+
+// warnOfSpread yields the items, and names the first sorted set for which the process would refuse commands.
+func (c Config) warnOfSpread(all iter.Seq2[backup.Item, error]) iter.Seq2[backup.Item, error] {
+	return func(yield func(backup.Item, error) bool) {
+		silent := c.SplitCommands || c.Logger == nil
+		for item, err := range all {
+			if !silent && redis.IsSpread(item.Value) {
+				silent = true
+				log := c.Logger.WithField("key", fmt.Sprintf("%.200s", item.Key))
+				log.Warn("the backup has a sorted set that is spread over several keys, so the store will " +
+					"refuse commands such as ZRANGE for it: add splitCommands: true to the file of each " +
+					"process before its start")
 			}
 			if !yield(item, err) {
 				return

@@ -93,49 +93,44 @@ func TestASetThatOrderedCannotChangeIsNotRestored(t *testing.T) {
 	require.NoDirExists(t, config.Dir)
 }
 
-// lose takes a backup of a store of one process, and lets it go on. It returns the store that is restored
-// from that backup.
-func lose(t *testing.T, p *host.Process, engine string, meanwhile func()) (*host.Process, *redistest.Client) {
-	t.Helper()
-	var file bytes.Buffer
-	s, err := p.Backup(t.Context(), &file)
-	require.NoError(t, err)
-	meanwhile()
-	require.NoError(t, p.Close())
-	config := founders(t, s.Name("new"), engine, 1)[0]
-	_, err = host.Restore(t.Context(), config, &file)
-	require.NoError(t, err)
-	p, err = host.Open(config) // The floors must outlast the record of the founding.
-	require.NoError(t, err)
-	require.NoError(t, p.Close())
-	return serve(t, config)
-}
-
-// Each store is restored from the one before. The second and the third are empty at their backups.
+// Each store is restored from the one before, twice from one file. The second backup is of an empty store.
 func TestARestoreRepeatsNoVersion(t *testing.T) {
-	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine} {
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized"} {
 		t.Run(engine, func(t *testing.T) {
 			t.Parallel()
 			p, c := serve(t, founders(t, "old", engine, 1)[0])
-			newest := int64(0)
-			set := func(key string) int64 {
-				require.NoError(t, c.Do("SET", key, "v").Err())
+			set := func(key string, value int) int64 {
+				require.NoError(t, c.Do("SET", key, value).Err())
 				return c.Do("PAXON.GET", key).Val().([]any)[0].(int64)
 			}
-			set("kept")
-			for range 3 {
-				p, c = lose(t, p, engine, func() {
-					for range 5 {
-						newest = max(newest, set("kept"), set("new"))
+			newest := set("kept", 0)
+			for range 2 {
+				var file bytes.Buffer
+				s, err := p.Backup(t.Context(), &file)
+				require.NoError(t, err)
+				for range 2 {
+					for i := range 5 {
+						newest = max(newest, set("kept", i+1), set("new", i+1))
 					}
-				})
-				require.Eventually(t, func() bool { // The placeholder of an empty backup expires.
-					return c.Do("DBSIZE").Int() == c.Do("EXISTS", "kept").Int()
-				}, time.Minute, time.Millisecond)
-				require.Greater(t, set("new"), newest)
-				require.Greater(t, set("kept"), newest)
+					require.NoError(t, p.Close())
+					p, c = restarted(t, founders(t, s.Name("new"), engine, 1)[0], file.Bytes())
+					require.EqualValues(t, s.Entries, c.Do("DBSIZE").Int())
+					require.Greater(t, set("new", 9), newest)
+					require.Greater(t, set("kept", 9), newest)
+				}
 				require.NoError(t, c.Do("FLUSHALL").Err())
 			}
 		})
 	}
+}
+
+// restarted restores a store of one process, and starts it twice. Its floors must outlast the founding.
+func restarted(t *testing.T, config host.Config, file []byte) (*host.Process, *redistest.Client) {
+	t.Helper()
+	_, err := host.Restore(t.Context(), config, bytes.NewReader(file))
+	require.NoError(t, err)
+	p, err := host.Open(config)
+	require.NoError(t, err)
+	require.NoError(t, p.Close())
+	return serve(t, config)
 }

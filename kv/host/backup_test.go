@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/sirupsen/logrus"
+	logtest "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/harness/redistest"
@@ -87,7 +89,9 @@ func restoreStore(t *testing.T, s backup.Summary, file []byte, engine string, ve
 	c := clients[1]
 	require.Len(t, c.Do("KEYS", "*").Val(), plainKeys-1+4)
 	before := versioned.([]any)
-	require.Equal(t, []any{before[0].(int64) + backup.Gap, before[1]}, c.Do("PAXON.GET", "key0").Val())
+	after := c.Do("PAXON.GET", "key0").Val().([]any)
+	require.Greater(t, after[0], before[0])
+	require.Equal(t, before[1], after[1])
 	require.Equal(t, []any{"a", "1", "b", "2"}, c.Do("HGETALL", "hash").Val())
 	require.Equal(t, []any{"a", "b"}, c.Do("ZRANGE", "small", 0, -1).Val())
 	require.EqualValues(t, largeSet, c.Do("ZCARD", "large").Int())
@@ -154,4 +158,32 @@ func TestOneTransferOfABackupAtATime(t *testing.T) {
 	s, err := backup.Verify(t.Context(), &file)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, s.Entries)
+}
+
+func TestARestoreWarnsOfASpreadSetWithoutSplitCommands(t *testing.T) {
+	p, client := serve(t, founders(t, "old", host.DefaultEngine, 1)[0])
+	warnings := func(engine string, split bool) []*logrus.Entry {
+		var file bytes.Buffer
+		s, err := p.Backup(t.Context(), &file)
+		require.NoError(t, err)
+		config := founders(t, s.Name("new"), engine, 1)[0]
+		log, hook := logtest.NewNullLogger()
+		config.SplitCommands, config.Logger = split, log
+		_, err = host.Restore(t.Context(), config, &file)
+		require.NoError(t, err)
+		return hook.AllEntries()
+	}
+	require.NoError(t, client.Do("ZADD", "small", 1, "a").Err())
+	require.Empty(t, warnings(host.DefaultEngine, false))
+	for i := range 3 {
+		require.NoError(t, client.Do("ZADD", "large", i, fmt.Sprintf("%010000d", i)).Err())
+	}
+	require.Empty(t, warnings(host.DefaultEngine, true))
+	require.Empty(t, warnings(host.OrderedEngine, false))
+	for _, engine := range []string{host.DefaultEngine, "generalized"} {
+		got := warnings(engine, false)
+		require.Len(t, got, 1)
+		require.Equal(t, "large", got[0].Data["key"])
+		require.Contains(t, got[0].Message, "splitCommands: true")
+	}
 }

@@ -91,7 +91,8 @@ func Restore(ctx context.Context, config machine.Config, all iter.Seq2[backup.It
 		defer r.Close() //nolint:errcheck // It only ends the writer.
 		go func() {
 			// At instance 1 a process that joins would take its empty state for the first one.
-			head := state.Head{Order: tob.Checkpoint{Next: 2}}
+			// Builds without a floor begin at 2, and founders that begin elsewhere refuse each other.
+			head := state.Head{Order: tob.Checkpoint{Next: 3}}
 			_, err := image.Write(image.Until(ctx, w), "", head.Order.Next, head.Encode(), body)
 			w.CloseWithError(err)
 		}()

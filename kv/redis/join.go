@@ -59,3 +59,9 @@ func (j *Joiner) Joined() iter.Seq2[string, kv.Item] {
 		}
 	}
 }
+
+// IsSpread reports whether the value of an item is that of a sorted set which is spread over several items.
+func IsSpread(value []byte) bool {
+	v, _ := kv.Decode(value) // A value of an unknown format is no set.
+	return spreadOf(v) != 0
+}

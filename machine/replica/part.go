@@ -50,6 +50,8 @@ type Config struct {
 	// Silence is how long the history is kept for a peer that fetches an image, and makes no progress. It
 	// is also the longest pause after an image that could not be written.
 	Silence time.Duration
+	// Floor returns the proposal for an open state.Floor with this number. Only a restored cluster needs it.
+	Floor func(highest uint64) uint64
 	// Version is state.Config.Version.
 	Version uint32
 	// TermTimeout is how long the holder of a term may fail to work. It counts as at least six intervals.

@@ -25,6 +25,7 @@ type stances struct {
 	rise        rise
 	stamp       func() state.Entry // It is nil if the host stamps no parcels.
 	timeBegun   bool               // The first rise is applied here, or in flight.
+	proposed    bool               // The proposal for the floor is in flight or delivered.
 	stamped     int                // So long ago this replica has sent a stamp of its own.
 }
 
@@ -76,6 +77,7 @@ func (p *Part) tickStance(v view) {
 	if a := v.applied.Agreed; p.started == nil && a.Since > 0 {
 		p.stamp()
 	}
+	p.proposeFloor(v.applied.Floor)
 	if !p.attends(v) {
 		p.office.front, p.office.applied = past{}, past{}
 		return
@@ -86,6 +88,16 @@ func (p *Part) tickStance(v view) {
 	p.tickDigest(v.applied.Digest)
 	p.act(v)
 	p.sendStance(v)
+}
+
+// proposeFloor sends the proposal of this replica, if a restored cluster has not settled its floor yet.
+func (p *Part) proposeFloor(f state.Floor) {
+	s := &p.stances
+	if !f.Open || s.proposed || p.started != nil {
+		return
+	}
+	s.proposed = true
+	p.order(func(delivered bool) { s.proposed = delivered }, state.ProposeFloor(p.config.Floor(f.Number)))
 }
 
 func (p *Part) sendStance(v view) {

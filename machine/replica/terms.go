@@ -93,7 +93,7 @@ func (p *Part) followTerm(v view) {
 	case own:
 		o.holds, o.doubt, o.probed = t.Number, 0, 0
 		o.tell(t.Number)
-	case o.tell != nil && a.Since > 0 && o.claimed <= t.Number && p.mayClaim(v):
+	case o.tell != nil && a.Since > 0 && !v.applied.Floor.Open && o.claimed <= t.Number && p.mayClaim(v):
 		o.claimed = t.Number + 1
 		p.order(func(delivered bool) {
 			if !delivered && o.claimed == t.Number+1 {

@@ -24,7 +24,7 @@ type Agreed struct {
 
 // Term is the right of one incarnation to send fenced commands.
 type Term struct {
-	Number      uint64     // It counts the claims that have succeeded.
+	Number      uint64     // It counts the claims that have succeeded, from the Floor on.
 	Holder      process.ID // 0 before the first claim of a cluster.
 	Incarnation process.Incarnation
 }
@@ -35,6 +35,14 @@ func (a Agreed) Now() time.Time {
 		return time.Time{}
 	}
 	return time.Unix(0, int64(a.Time)).UTC()
+}
+
+// atLeast puts the first version of a cluster in force, unless that is 0 or a later one is in force.
+func (a Agreed) atLeast(firstVersion uint32) Agreed {
+	if firstVersion > 0 {
+		a.Since, a.Version = 1, max(a.Version, firstVersion)
+	}
+	return a
 }
 
 // Votes has the highest value that each process has asked for, if the variant has liars. A value counts once
@@ -85,6 +93,8 @@ func (b *Batch) obey() bool {
 	case kind == KindRise:
 		a.rise(b.sender, uint32(number))
 		status = Applied
+	case kind == KindFloor && a.floor.Open:
+		a.proposeFloor(b.sender, number)
 	case a.agreed.Since == 0:
 	case kind == KindStamp:
 		b.stamp = number & (1<<63 - 1)
@@ -94,8 +104,8 @@ func (b *Batch) obey() bool {
 		a.agreed.Time, status = b.stamp, Applied
 		b.time = a.agreed.Now()
 		a.sum++ // A build that skips the entry now differs from the others, and stops.
-	case kind == KindClaim && number == term.Number:
-		a.agreed.Term, status = Term{number + 1, b.sender, b.incarnation}, Applied
+	case kind == KindClaim && number == term.Number && !a.floor.Open:
+		a.agreed.Term, status = Term{max(number, a.floor.Number) + 1, b.sender, b.incarnation}, Applied
 	case kind == KindFenced && term == Term{number, b.sender, b.incarnation}:
 		b.term = number
 		return true

@@ -67,6 +67,9 @@ type Applier struct {
 	votes    Votes
 	digest   Digest
 
+	floor     Floor
+	proposals []Vote
+
 	bytes     int64 // Of all batches that this incarnation has applied.
 	synced    synced
 	markBytes int
@@ -213,6 +216,7 @@ func (a *Applier) head(since uint64) Head {
 	h := Head{Order: a.order.Checkpoint(), Entries: a.entries, Last: a.last, Sum: a.sum, Since: since}
 	h.Wary.Cut, h.Wary.Askers = a.cuts.last, slices.Clone(a.cuts.askers)
 	h.Agreed, h.Votes = a.agreed, a.votes.clone()
+	h.Floor, h.Proposals = a.floor, slices.Clone(a.proposals)
 	a.sessions.describe(&h)
 	return h
 }
@@ -223,6 +227,7 @@ func (a *Applier) adopt(h Head) {
 	a.cuts = cuts{h.Wary.Cut, h.Wary.Askers, a.config.Askers > 0 && h.Wary.Cut == h.Order.Next}
 	a.entries, a.last, a.sum, a.sums = h.Entries, h.Last, h.Sum, nil
 	a.agreed, a.votes, a.digest = h.Agreed, h.Votes, Digest{}
+	a.adoptFloor(h)
 }
 
 // ImageWriter is Files.WriteImage, or a function like it.

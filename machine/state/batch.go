@@ -75,6 +75,10 @@ func (b *Batch) Next() bool {
 		a.last = b.next
 		b.next.Offset++
 		b.term = 0
+		if a.floor.Open && (b.parcel.ticket == Ticket{} || !b.parcel.marked) {
+			b.end(Fenced, nil, a.last) // Only a liar sends a command so early.
+			continue
+		}
 		if b.parcel.ticket == (Ticket{}) || b.admit() {
 			if b.open = true; a.config.Entering != nil {
 				a.config.Entering(a.last.Offset)
@@ -137,6 +141,7 @@ func (b *Batch) admit() bool {
 // Command is the current command.
 func (b *Batch) Command() (c Command) {
 	c.Bytes, c.At, c.Time, c.Version, c.Term = b.parcel.command(), b.applier.last, b.time, b.version, b.term
+	c.Floor = b.applier.floor.Number
 	return c
 }
 

@@ -15,12 +15,13 @@ import (
 
 // Format is the version of heads and marks, and their first byte. A Head in the encoding of package wire
 // follows. EditedFormat differs only in that Order carries configurations, which earlier builds would miss.
-// WaryFormat adds the field Wary, and AgreedFormat adds Agreed and Votes.
+// WaryFormat adds the field Wary, AgreedFormat adds Agreed and Votes, and FloorFormat the last two fields.
 const (
 	Format       = 1
 	EditedFormat = 2
 	WaryFormat   = 3
 	AgreedFormat = 4
+	FloorFormat  = 5
 )
 
 // Head is all that a replica keeps beside the machine, as of the instance Order.Next.
@@ -37,6 +38,8 @@ type Head struct {
 	Wary                 Wary
 	Agreed               Agreed
 	Votes                Votes
+	Floor                Floor
+	Proposals            []Vote // For an open floor, if the variant has liars.
 }
 
 // Founding returns the head with which a new cluster begins at an instance. It has no clients, no cuts and no
@@ -44,9 +47,7 @@ type Head struct {
 func (h Head) Founding(next register.Instance, firstVersion uint32) Head {
 	h.Order, h.Wary.Cut, h.Wary.Askers, h.Votes = tob.Checkpoint{Next: next}, 0, nil, Votes{}
 	h.Agreed.Term = Term{Number: h.Agreed.Term.Number}
-	if firstVersion > 0 {
-		h.Agreed.Since, h.Agreed.Version = 1, max(h.Agreed.Version, firstVersion)
-	}
+	h.Agreed = h.Agreed.atLeast(firstVersion)
 	return h
 }
 
@@ -55,6 +56,19 @@ type Wary struct {
 	Cut    register.Instance // The last one.
 	Askers []process.ID      // These have asked for the next cut.
 	Tables []Table           // In ascending order of their openers.
+}
+
+// agreedHead is a Head of AgreedFormat.
+type agreedHead struct {
+	Order                tob.Checkpoint
+	Entries              uint64
+	Last                 tob.Position
+	Sum, Since           uint64
+	Sessions             []Session
+	Oldest, OldestResult uint64
+	Wary                 Wary
+	Agreed               Agreed
+	Votes                Votes
 }
 
 // waryHead is a Head of WaryFormat.
@@ -80,7 +94,7 @@ type plainHead struct {
 
 //nolint:gochecknoglobals // A constant that Go cannot declare as one.
 var headCodec = sync.OnceValue(func() *wire.Codec {
-	c, err := wire.New(wire.Vmihailenco, plainHead{}, waryHead{}, Head{})
+	c, err := wire.New(wire.Vmihailenco, plainHead{}, waryHead{}, agreedHead{}, Head{})
 	if err != nil {
 		panic(err)
 	}
@@ -90,6 +104,8 @@ var headCodec = sync.OnceValue(func() *wire.Codec {
 // format is the oldest format that holds the head.
 func (h Head) format() byte {
 	switch {
+	case h.Floor != Floor{}:
+		return FloorFormat
 	case h.Agreed != Agreed{} || len(h.Votes.Versions) > 0 || len(h.Votes.Times) > 0:
 		return AgreedFormat
 	case h.Wary.Cut > 0 || len(h.Wary.Askers) > 0 || len(h.Wary.Tables) > 0:
@@ -104,8 +120,13 @@ func (h Head) format() byte {
 func (h Head) Encode() []byte {
 	var v any
 	switch h.format() {
-	case AgreedFormat:
+	case FloorFormat:
 		v = h
+	case AgreedFormat:
+		v = agreedHead{
+			h.Order, h.Entries, h.Last, h.Sum, h.Since, h.Sessions, h.Oldest, h.OldestResult, h.Wary,
+			h.Agreed, h.Votes,
+		}
 	case WaryFormat:
 		v = waryHead{h.Order, h.Entries, h.Last, h.Sum, h.Since, h.Sessions, h.Oldest, h.OldestResult, h.Wary}
 	default:
@@ -120,10 +141,10 @@ func (h Head) Encode() []byte {
 
 // DecodeHead reads the bytes of a head or a mark.
 func DecodeHead(b []byte) (Head, error) {
-	if len(b) == 0 || b[0] < Format || b[0] > AgreedFormat {
+	if len(b) == 0 || b[0] < Format || b[0] > FloorFormat {
 		return Head{}, fmt.Errorf(
 			"its first byte is %#x: expected format %d to %d: use the build that wrote it",
-			b[:min(1, len(b))], Format, AgreedFormat)
+			b[:min(1, len(b))], Format, FloorFormat)
 	}
 	v, err := headCodec().Decode(b[1:])
 	h, shape := widen(v)
@@ -150,13 +171,21 @@ func widen(v any) (h Head, format byte) {
 		})
 		return h, EditedFormat
 	case waryHead:
-		return Head{
+		h, _ = widen(agreedHead{
 			v.Order, v.Entries, v.Last, v.Sum, v.Since, v.Sessions, v.Oldest, v.OldestResult, v.Wary,
 			Agreed{},
 			Votes{},
-		}, WaryFormat
+		})
+		return h, WaryFormat
+	case agreedHead:
+		return Head{
+			v.Order, v.Entries, v.Last, v.Sum, v.Since, v.Sessions, v.Oldest, v.OldestResult, v.Wary,
+			v.Agreed, v.Votes,
+			Floor{},
+			nil,
+		}, AgreedFormat
 	case Head:
-		return v, AgreedFormat
+		return v, FloorFormat
 	}
 	return Head{}, 0
 }

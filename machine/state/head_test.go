@@ -24,7 +24,7 @@ func TestAHeadOfAnotherFormatIsRejected(t *testing.T) {
 	}{
 		{nil, "its first byte"},
 		{as(0, plain), "its first byte"},
-		{as(state.AgreedFormat+1, plain), "its first byte"},
+		{as(state.FloorFormat+1, plain), "its first byte"},
 		{as(state.EditedFormat, plain), "not those of format 2"},
 		{state.Head{}.Encode(), "at instance 0"},
 		{keyless.Encode(), "a public key for each"},

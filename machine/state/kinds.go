@@ -2,7 +2,7 @@ package state
 
 import "time"
 
-// Kind tells the entries that concern Agreed or a Digest from the others, whose Kind is 0.
+// Kind tells the entries that concern Agreed, a Digest or the Floor from the others, whose Kind is 0.
 type Kind uint8
 
 // The kinds of entries. Their values are stored. The functions below explain them.
@@ -13,6 +13,7 @@ const (
 	KindRise
 	KindDigest
 	KindRewind
+	KindFloor
 )
 
 // InTerm is a command that is applied only while its sender holds this term. Otherwise it ends as Fenced.
@@ -45,3 +46,6 @@ func Rise(version uint32) Entry { return Entry{Kind: KindRise, Number: uint64(ve
 
 // AskDigest makes the replicas compute a Digest at the end of its instance.
 func AskDigest() Entry { return Entry{Kind: KindDigest} }
+
+// ProposeFloor proposes a number for the Floor. It counts only while that is open.
+func ProposeFloor(number uint64) Entry { return Entry{Kind: KindFloor, Number: number} }

@@ -22,6 +22,7 @@ import (
 	"paxon/kv/commuting"
 	"paxon/machine"
 	"paxon/machine/image"
+	"paxon/machine/state"
 	"paxon/node"
 	"paxon/node/released"
 	"paxon/process"
@@ -165,12 +166,13 @@ func TestMachines(t *testing.T) {
 			restored := []*machine.Replica[noting]{replicate(t, config, into)}
 
 			continued := replicas(t, config, dir)
-			for _, all := range [][]*machine.Replica[noting]{continued, restored} {
+			for i, all := range [][]*machine.Replica[noting]{continued, restored} {
 				for _, r := range all {
 					require.Equal(t, expected, notesOf(ctx, t, r))
 				}
-				require.EqualValues(t, 3, inTerm(ctx, t, all[0], "third term"))
-				require.Equal(t, note{1, later, 2, 3}, notesOf(ctx, t, all[0])["third term"])
+				term := inTerm(ctx, t, all[0], "third term")
+				require.True(t, i == 0 && term == 3 || i == 1 && term > 1<<50, "term %d", term)
+				require.Equal(t, note{1, later, 2, term}, notesOf(ctx, t, all[0])["third term"])
 			}
 			session, err := continued[2].Resume(file("ticket"))
 			require.NoError(t, err)
@@ -276,23 +278,29 @@ func restoredOnDisks(dir string, id process.ID, addresses map[process.ID]string)
 }
 
 // beginOn gives a founder the backup of one kind of machine, from the archive machines. It leaves the
-// directory as the releases did, which took restoredName although that has the ID of another backup. Begin
-// now takes such a name only for an image of no cluster.
+// directory as the releases did: without a floor, and under restoredName, although that has the ID of another
+// backup.
 func beginOn(t *testing.T, config machine.Config, kind string) {
 	t.Helper()
 	backup, err := os.ReadFile(filepath.Join(released.Unpack(t, "machines"), kind, "backup"))
 	require.NoError(t, err)
-	var unnamed bytes.Buffer
-	rewrite := func(_ string, next register.Instance, head []byte, body io.Reader) error {
-		_, err := image.Write(&unnamed, "", next, head, func(w io.Writer) error {
+	folder := filepath.Join(config.Node.Dir, "machine")
+	require.NoError(t, os.MkdirAll(folder, 0o700))
+	images, err := image.Open(vfs.Default, folder, image.Options{Cluster: config.Node.Cluster})
+	require.NoError(t, err)
+	defer images.Close()
+	store := func(_ string, next register.Instance, encoded []byte, body io.Reader) error {
+		head, err := state.DecodeHead(encoded)
+		require.NoError(t, err)
+		encoded = head.Founding(next, config.FirstVersion).Encode()
+		_, err = images.WriteImage(next, encoded, func(w io.Writer) error {
 			_, err := io.Copy(w, body)
 			return err
 		})
 		return err
 	}
-	base, err := image.Read(bytes.NewReader(backup), rewrite)
+	base, err := image.Read(bytes.NewReader(backup), store)
 	require.NoError(t, err)
-	require.NoError(t, machine.Begin(config, &unnamed))
 	require.NoError(t, origin.Of(base.Next, base.Sum).Write(vfs.Default, config.Node.Dir))
 }
 

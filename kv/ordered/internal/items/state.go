@@ -76,6 +76,7 @@ func Applied(result []byte) (base uint64, err error) {
 
 // Apply implements machine.Machine.
 func (s *State) Apply(c state.Command) []byte {
+	s.version = max(s.version, c.Floor)
 	command, entries, ok := decode(c.Bytes, s.entries[:0])
 	s.entries = entries
 	defer clear(entries) // They would keep the memory of the batch.
