@@ -83,6 +83,11 @@
 //	OW25 Outdated  the copy stops beside the peers that know of later votes, also after their power cut;
 //	               it then gives no vote to the other peers; on its true directory the process serves again
 //
+// The step Restore may take one backup several times. The walks of registers have this property too:
+//
+//	OW26 Continues  each version of a changed key, each term, and each token that a machine counts from
+//	               Command.Floor is above all that the earlier clusters of the walk have given out
+//
 // One property judges the walk itself:
 //
 //	OW20 Walks     a drawn walk takes at least one step

@@ -78,7 +78,7 @@ func (s *smallDisks) open(c node.Config) (program, error) {
 	switch m, _ := s.subject.(*machines); s.o.Subject {
 	case Store:
 		e, err := ordered.Open(config)
-		return store{e}, err
+		return store{e, &s.o.numbers}, err
 	case Machine:
 		r := &replica{machines: m, list: &list{size: floodBytes}}
 		r.list.closed, r.hasten = context.WithCancel(context.Background())

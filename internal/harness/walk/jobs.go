@@ -24,9 +24,10 @@ type jobs struct {
 }
 
 // job returns the job of a process.
-func (j *jobs) job(id process.ID) func(context.Context, *machine.Term) error {
+func (j *jobs) job(id process.ID, given *numbers) func(context.Context, *machine.Term) error {
 	return func(ctx context.Context, t *machine.Term) error {
 		j.begin(id, t.Number())
+		given.see("term", t.Number())
 		for ; ctx.Err() == nil; _ = wait.For(ctx, jobPause) {
 			sent := time.Now()
 			step, cancel := context.WithTimeout(ctx, jobPause)

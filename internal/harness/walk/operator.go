@@ -47,6 +47,7 @@ type operator struct {
 	names   int    // So many values and addresses were made up.
 	hauled  int    // The bytes of all floods.
 	bursts  int    // So many were sent.
+	numbers numbers
 	*site
 }
 
@@ -126,7 +127,7 @@ func newOperator(t *testing.T, s Setting) *operator {
 	t.Helper()
 	o := &operator{Setting: s, t: t}
 	o.subject = map[Subject]subject{
-		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{s},
+		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{s, &o.numbers},
 	}[s.Subject]
 	return o
 }
@@ -397,6 +398,9 @@ func (o *operator) look() {
 	}
 	if _, err := o.jobs.look(); err != nil {
 		o.fail(Terms, "%v", err)
+	}
+	if err := o.numbers.look(); err != nil {
+		o.fail(Continues, "a restored cluster gives out %v", err)
 	}
 }
 

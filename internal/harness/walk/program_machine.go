@@ -31,6 +31,7 @@ type list struct {
 	gate    atomic.Pointer[chan struct{}] // Apply waits for it, unless it is nil.
 	// closed ends all waits. Close would wait for the machine's lock, and virtual time would stand still.
 	closed context.Context
+	given  *numbers // It gets a token for each value, unless it is nil.
 }
 
 // flawTime is long enough for a promotion, and restoreTime for an edit.
@@ -68,6 +69,9 @@ func (l *list) Apply(c machine.Command) []byte {
 		return nil
 	}
 	l.values = append(l.values, valueOf(c.Bytes))
+	if l.given != nil {
+		l.given.see("token", c.Floor+uint64(len(l.values)))
+	}
 	return strconv.AppendInt(nil, int64(len(l.values)), 10)
 }
 
@@ -137,6 +141,7 @@ func (m *machines) open(c node.Config) (_ program, err error) {
 	if h := o.hosts[c.Process]; h.unable() {
 		r.list.flaw = h.joiner
 	}
+	r.list.given = &o.numbers
 	r.list.opening.Store(o.Tended)
 	defer r.list.opening.Store(false)
 	r.list.closed, r.hasten = context.WithCancel(context.Background())
@@ -148,7 +153,7 @@ func (m *machines) open(c node.Config) (_ program, err error) {
 		return nil, err
 	}
 	if o.Tended {
-		job := o.jobs.job(c.Process)
+		job := o.jobs.job(c.Process, &o.numbers)
 		r.lead.Go(func() { _ = r.Lead(context.Background(), job) }) // It ends with the replica.
 	}
 	return r, nil

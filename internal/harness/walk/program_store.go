@@ -19,13 +19,19 @@ import (
 const listKey, payloadKey = "list", "payload"
 
 // stores is the subject Store. It is the engine without package kv/host, whose server needs a real port.
-type stores struct{ Setting }
+type stores struct {
+	Setting
+	given *numbers
+}
 
-type store struct{ *ordered.Engine }
+type store struct {
+	*ordered.Engine
+	given *numbers
+}
 
 func (s stores) open(c node.Config) (program, error) {
 	e, err := ordered.Open(s.replicated(c))
-	return store{e}, err
+	return store{e, s.given}, err
 }
 
 func (s stores) restore(ctx context.Context, c node.Config, b *saved) (err error) {
@@ -77,6 +83,7 @@ func (s store) write(ctx context.Context, payload []byte) (tob.Position, error) 
 	if err != nil {
 		return tob.Position{}, err
 	}
+	s.given.see("version", after[0].Version)
 	return tob.Position{Instance: register.Instance(strings.Count(string(after[0].Value), " "))}, nil
 }
 

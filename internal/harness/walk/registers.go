@@ -26,9 +26,10 @@ const Registers Subject = "the store (registers)"
 // keeper is the operator of Registers.
 type keeper struct {
 	Setting
-	t      *testing.T
-	saved  *stock // The last backup.
-	bursts int    // So many were sent.
+	t       *testing.T
+	saved   *stock // The last backup.
+	bursts  int    // So many were sent.
+	numbers numbers
 	*shop
 
 	mu    sync.Mutex // Guards names, the ledger and cold while clients run.

@@ -38,6 +38,9 @@ func (k *keeper) change(p *post, key string, f func(old string) string) (string,
 	if err != nil {
 		return "", fmt.Errorf("%v answers no %s in %v: %w", p.id, what, commandTime, err)
 	}
+	if f != nil && item.Exists {
+		k.numbers.see("version", item.Version)
+	}
 	return string(item.Value), nil
 }
 

@@ -74,6 +74,7 @@ func (k *keeper) judge() {
 			return nil
 		})
 	}
+	k.must(Continues, k.numbers.look(), "a restored cluster")
 	if k.settled = true; k.steady() && !slices.Equal(k.now.Acceptors(), k.goal) {
 		k.must(AsAsked, fmt.Errorf("expected %v", k.goal), "the acceptors are %v", k.now.Acceptors())
 	}

@@ -222,6 +222,7 @@ func (k *keeper) do(s Step) {
 		k.unhindered(0, func() { k.backup(p) })
 	case Restore:
 		k.close()
+		k.numbers.restored()
 		k.found(s.N, k.saved)
 	default:
 		k.unhindered(s.P, func() { k.edit(s) })

@@ -131,6 +131,15 @@ func TestTwoRestoresOfOneBackupShareNoClient(t *testing.T) {
 		Step{Do: Backup, P: 1}, Step{Do: Restore, N: 1}, Step{Do: Add, P: 2}, Step{Do: Restore, N: 3})
 }
 
+// The first backup is restored twice. The last one is of a restored cluster.
+func TestRepeatedRestoresContinueAboveAllNumbers(t *testing.T) {
+	steps := []Step{
+		{Do: Backup, P: 1}, {Do: Restore, N: 1}, {Do: Restore, N: 1}, {Do: Backup, P: 1}, {Do: Restore, N: 1},
+	}
+	story(t, tended(1), withState, steps...)
+	story(t, Setting{Founders: 1}, []Subject{Registers}, append(steps, Step{Do: Add, P: 2})...)
+}
+
 // p1 hears the newcomer once, and never learns of its removal.
 func TestAStrangerThatHasLeftGivesNoHopeOfCatchingUp(t *testing.T) {
 	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},

@@ -122,6 +122,7 @@ func (o *operator) do(s Step, must bool) bool {
 	case Restore:
 		must = true
 		o.close()
+		o.numbers.restored()
 		o.found(s.N, o.backup)
 	case Roll:
 		o.roll(o.hosts[s.P], o.hosts[s.Q], s.N)
