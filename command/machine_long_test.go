@@ -48,7 +48,7 @@ func TestTheOperatorsCommandsReachAMachine(t *testing.T) {
 		{[]string{"status", "--to", server.URL}, "Cluster mine"},
 		{[]string{"members", "set", "--clients", "77", "--to", server.URL}, "clients 77"},
 		{[]string{"backup", "--to", server.URL, file}, `of the state machine of the cluster "mine"`},
-		{[]string{"backup", "--verify", file}, "machine.Begin"},
+		{[]string{"backup", "--verify", file}, "mine-restored-"},
 	} {
 		result := paxon(t, "", c.args...)
 		require.Zero(t, result.status, result.stderr)

@@ -30,13 +30,12 @@
 //
 //	paxon status --to http://127.0.0.1:7511
 //	paxon backup --to http://127.0.0.1:7511 bank.backup   # Without a majority, add --stale.
-//	paxon backup --verify bank.backup                     # It prints the name of the new cluster.
 //
 // A restore founds a new cluster. Stop all processes, and move out/bank away, with its databases. Set the
-// key cluster in the three files to the new name. This command prepares the directories, and then the
-// processes start as above:
+// key cluster in the three files to the name that the backup has printed.
+// This command prepares the directories, and then the processes start as above:
 //
-//	for p in 1 2 3; do out/bin/bank -restore bank.backup examples/bank/node$p.yaml; done
+//	for p in 1 2 3; do paxon restore --config examples/bank/node$p.yaml bank.backup; done
 //
 // # To write your own
 //

@@ -8,7 +8,7 @@
 //	store     the state machine: keys with revisions, transactions, compaction, leases and images
 //	server    etcd's calls as calls of a machine.Replica, and the job that expires leases
 //	watch     the watches of one process, which follow its store
-//	program   flags, the configuration file, the start of a local cluster, and the restore of a backup
+//	program   flags, the configuration file, and the start of a local cluster
 package main
 
 import "paxon/examples/etcd/program"

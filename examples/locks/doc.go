@@ -42,15 +42,15 @@
 //
 //	paxon status --to http://127.0.0.1:7411
 //	paxon backup --to http://127.0.0.1:7411 locks.backup   # Without a majority, add --stale.
-//	paxon backup --verify locks.backup                     # It prints the name of the new cluster.
 //
 // A restore founds a new cluster. Stop all processes, and move out/locks away. Set the key cluster in the
-// three files to the new name. This command prepares the directories, and then the processes start as above:
+// three files to the name that the backup has printed.
+// This command prepares the directories, and then the processes start as above:
 //
-//	for p in 1 2 3; do out/bin/locks -restore locks.backup examples/locks/node$p.yaml; done
+//	for p in 1 2 3; do paxon restore --config examples/locks/node$p.yaml locks.backup; done
 //
-// The backup lacks later acquisitions, so the new cluster gives out their fencing numbers again. Stop the old
-// holders, and reset the numbers that the resources remember.
+// The backup lacks later acquisitions, so stop the old holders. The new cluster continues above their fencing
+// numbers, by machine.Command.Floor, so the resources need no reset.
 //
 // # Properties
 //

@@ -62,7 +62,7 @@ func (m *locks) Apply(c machine.Command) []byte {
 	if reason := m.refusal(q); reason != "" {
 		return encode(result{reason, m.Held[q.Name]})
 	}
-	m.Changes++
+	m.Changes = max(m.Changes, c.Floor) + 1 // A restored cluster continues above the old one.
 	switch q.Verb {
 	case acquire:
 		m.Held[q.Name] = lock{q.Owner, m.Changes, m.Changes}

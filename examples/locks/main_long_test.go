@@ -82,5 +82,5 @@ func TestABackupRestoresLocksAndTickets(t *testing.T) {
 	}
 	require.Equal(t, granted, trio.Must[answer](all[2], acquire, ""), "LK1")
 	next := trio.Must[answer](all[1], "POST /locks/gate/acquire?owner=ann&ticket="+granted.Ticket, "")
-	require.Greater(t, next.Lock.Fence, granted.Lock.Fence, "LK2")
+	require.Greater(t, next.Lock.Fence, uint64(1<<50), "LK2: the old cluster may have counted on")
 }

@@ -44,12 +44,11 @@
 //
 //	paxon status --to http://127.0.0.1:7441
 //	paxon backup --to http://127.0.0.1:7441 tasks.backup   # Without a majority, add --stale.
-//	paxon backup --verify tasks.backup                     # It prints the name of the new cluster.
 //
-// A restore founds a new cluster. Stop all processes, and move out/scheduler away. Restart the ledger too,
-// because the new cluster may use a fencing number again. The founder needs the new name at each start:
+// A restore founds a new cluster. Stop all processes, and move out/scheduler away. The founder needs the
+// name that the backup has printed, at each start:
 //
-//	$S -name a -cluster NAME -restore tasks.backup
+//	paxon restore --dir out/scheduler/a --cluster NAME tasks.backup
 //	$S -name a -cluster NAME -listen 127.0.0.1:7441 &
 //
 // If its first start has failed for lack of that name, delete its directory and restore it again. The others

@@ -15,7 +15,6 @@ import (
 	"syscall"
 	"time"
 
-	"paxon/examples/internal/restore"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/link"
@@ -26,7 +25,7 @@ import (
 // options are the flags of a process.
 type options struct {
 	name, listen, join, ledger, dir string
-	cluster, backup                 string
+	cluster                         string
 	secret, tokenFile               string
 	trusted                         bool
 	version                         uint
@@ -44,17 +43,12 @@ func main() {
 	flag.StringVar(&o.secret, "secret", "", "the `file` of \"paxon secret\", for TLS between the processes")
 	flag.StringVar(&o.tokenFile, "token-file", "", "the `file` of the tokens that clients and joins need")
 	flag.BoolVar(&o.trusted, "trusted-network", false, "listen beyond loopback without credentials")
-	restore.Flag(flag.CommandLine, &o.backup)
 	flag.Parse()
 
 	signal.Ignore(syscall.SIGPIPE)
 	var err error
 	switch args := flag.Args(); {
-	case o.backup != "" && (o.join != "" || len(args) > 0):
-		fmt.Fprintln(os.Stderr, "scheduler: -restore with -join or an argument: expected it only at the "+
-			"founder: the others join with empty directories")
-		os.Exit(2)
-	case len(args) == 0 && o.backup == "" && exposed(o.node(), o.listen):
+	case len(args) == 0 && exposed(o.node(), o.listen):
 		fmt.Fprintf(os.Stderr, "scheduler: other machines can reach %s: expected -secret and -token-file, "+
 			"or -trusted-network if a firewall keeps strangers out\n", o.listen)
 		os.Exit(2)
@@ -86,26 +80,13 @@ func exposed(c node.Config, address string) bool {
 	return c.CheckExposure() != nil
 }
 
-// run runs a process of the cluster until SIGINT or SIGTERM, or only restores its directory.
+// run runs a process of the cluster until SIGINT or SIGTERM.
 func (o options) run() error {
 	m, known := map[uint]scheduler{1: schedule{}, 2: recurring{schedule{}}}[o.version]
 	if !known {
 		return fmt.Errorf("-version %d: expected 1 or 2", o.version)
 	}
 	config := machine.Config{Node: o.node(), FirstVersion: 1, Version: uint32(o.version), Clock: time.Now}
-	if o.backup == "" {
-		return o.serve(config, m)
-	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	if err := restore.From(ctx, o.backup, config, m); err != nil {
-		return err
-	}
-	fmt.Println(restore.Report(config.Node.Dir, config.Node.Cluster))
-	return nil
-}
-
-func (o options) serve(config machine.Config, m scheduler) error {
 	port, err := net.Listen("tcp", o.listen)
 	if err != nil {
 		return err

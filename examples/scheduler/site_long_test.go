@@ -5,11 +5,11 @@ package main
 import (
 	"encoding/json"
 	"net/http"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/examples/internal/trio"
 	"paxon/examples/internal/trio/operator"
 )
 
@@ -27,10 +27,7 @@ func TestABackupRestoresTheTasks(t *testing.T) {
 	old.children[0].Kill()
 
 	s := newSite(t)
-	s.start(0, "-restore", file)
-	require.ErrorContains(t, trio.Wait(t, s.children[0]), name)
-	s.start(0, "-restore", file, "-cluster", name)
-	require.NoError(t, trio.Wait(t, s.children[0]))
+	operator.Restore(t, file, name, filepath.Join(s.dir, "0"))
 	s.start(0, "-cluster", name)
 	s.start(1)
 	s.start(2)

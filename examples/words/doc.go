@@ -26,10 +26,10 @@
 //
 //	paxon status --to http://127.0.0.1:7311
 //	paxon backup --to http://127.0.0.1:7311 words.backup   # Without a majority, add --stale.
-//	paxon backup --verify words.backup                     # It prints the name of the new cluster.
 //
 // A restore founds a new cluster. Stop all processes, and move out/words away. Set the key cluster in the
-// three files to the new name. This command prepares the directories, and then the processes start as above:
+// three files to the name that the backup has printed.
+// This command prepares the directories, and then the processes start as above:
 //
-//	for p in 1 2 3; do out/bin/words -restore words.backup examples/words/node$p.yaml; done
+//	for p in 1 2 3; do paxon restore --config examples/words/node$p.yaml words.backup; done
 package main

@@ -130,7 +130,7 @@ func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "d")
 	restore := func(ctx context.Context, cluster string, in io.Reader) error {
 		from := environment(cluster, dir, "PAXON_API=127.0.0.1:0")
-		return Restore(ctx, cli.Program{}, from, pipe, Streams{In: in, Out: io.Discard})
+		return Restore{From: from}.Run(ctx, pipe, Streams{In: in, Out: io.Discard})
 	}
 	require.ErrorAs(t, restore(t.Context(), "new", bytes.NewReader(file)), new(*cli.UsageError))
 	ctx, interrupt := context.WithCancel(t.Context())
@@ -169,7 +169,7 @@ func TestAStoreWithAPassword(t *testing.T) {
 	from := environment(s.Name("shop"), t.TempDir(), "PAXON_REDIS=127.0.0.1:0")
 	from.Environment = append(from.Environment, "PAXON_ENGINE=registers")
 	streams := Streams{In: bytes.NewReader(file), Out: &out}
-	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, streams))
+	require.NoError(t, Restore{From: from}.Run(t.Context(), pipe, streams))
 	require.Contains(t, out.String(), "1 item of the backup "+s.ID)
 }
 

@@ -35,7 +35,7 @@ func TestARestoreNamesTheLinesToChange(t *testing.T) {
 	keys := "cluster: test\nprocess: 4\npeers: {1: 127.0.0.1:7101}\njoinAs: 127.0.0.1:7104\ndir: "
 	require.NoError(t, os.WriteFile(config, []byte(keys+t.TempDir()), 0o600))
 
-	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, file, Streams{Notes: io.Discard})
+	err := Restore{From: node.Source{File: config}}.Run(t.Context(), file, Streams{Notes: io.Discard})
 
 	require.ErrorAs(t, err, new(*cli.UsageError))
 	lines := "\n  %[1]s:1: cluster: change to %[2]s\n  %[1]s:4: joinAs: remove\n  %[1]s:3: peers: check"
@@ -50,7 +50,7 @@ func TestTheRestoreOfAStoreNamesTheLinesToChange(t *testing.T) {
 	require.NoError(t, os.WriteFile(config, []byte(keys+t.TempDir()), 0o600))
 
 	streams := Streams{In: bytes.NewReader(content), Notes: io.Discard}
-	err := Restore(t.Context(), cli.Program{}, node.Source{File: config}, pipe, streams)
+	err := Restore{From: node.Source{File: config}}.Run(t.Context(), pipe, streams)
 
 	require.ErrorContains(t, err, config+":1: cluster: change to "+summary.Name("shop"))
 	require.ErrorContains(t, err, config+`: engine: add this key; the old store had "ordered"`)
@@ -63,7 +63,7 @@ func TestRestoredFilesBelongToTheOwnerOfTheDirectory(t *testing.T) {
 	require.NoError(t, os.Chown(dir, owner, -1))
 
 	from := environment(name, dir, "PAXON_API=127.0.0.1:0")
-	require.NoError(t, Restore(t.Context(), cli.Program{}, from, file, Streams{Out: io.Discard}))
+	require.NoError(t, Restore{From: from}.Run(t.Context(), file, Streams{Out: io.Discard}))
 
 	var owners []int
 	require.NoError(t, filepath.Walk(dir, func(_ string, info fs.FileInfo, err error) error {

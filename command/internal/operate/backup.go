@@ -11,7 +11,6 @@ import (
 	"paxon/command/internal/backupcmd"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
-	"paxon/node"
 )
 
 func newBackupCommand() *cobra.Command {
@@ -29,9 +28,8 @@ processes of --to supply that part.
 For a store, --to is redis://HOST:PORT, or rediss:// for TLS. Only the engine
 ordered gives all keys as of one moment.
 
-For a state machine, --to is where its program serves api.NewReplica. The program
-restores that backup by machine.Begin. A process refuses a backup of its history
-if that would not restore its machine.
+For a state machine, --to is where its program serves api.NewReplica. A process
+refuses a backup of its history if that would not restore its machine.
 
 If a majority is lost for good, stop a surviving process and give its directory
 to --dir. That backup lacks whatever the others have decided without it. For a
@@ -79,7 +77,7 @@ docs/backup.md is the manual.`,
 }
 
 func newRestoreCommand(p cli.Program) *cobra.Command {
-	var config string
+	r := backupcmd.Restore{Program: p}
 	c := &cobra.Command{
 		Use:   "restore --config CONFIG FILE",
 		Short: "Prepare a process of a new cluster from a backup",
@@ -88,10 +86,13 @@ func newRestoreCommand(p cli.Program) *cobra.Command {
 them as usual. The directory must be empty or missing. After a failure or an
 interruption it is as it was.
 
-The configuration is that of "paxon node" or "paxon kv node". The name of the
-cluster must end in the id of the backup, as "paxon backup" prints it. So its
-processes refuse the old cluster, and those of another backup. The number of
-processes, the variant and the engine may differ from the old ones.
+The backup may be of a broadcast, a store or a state machine. The configuration is
+that of "paxon node" or "paxon kv node". If the program of a state machine has
+another kind, give --dir and --cluster instead.
+
+The name of the cluster must end in the id of the backup, as "paxon backup" prints
+it. So its processes refuse the old cluster, and those of another backup. The
+number of processes, the variant and the engine may differ from the old ones.
 
 Never restore one process of a running cluster: it would forget its promises.
 Replace it instead, by "paxon members" or "paxon kv members".
@@ -101,19 +102,28 @@ docs/backup.md is the manual.`,
   paxon restore --config node.yaml demo.backup
   paxon node --config node.yaml
 
-  gunzip < shop.backup.gz | paxon restore --config kv.yaml -`,
+  gunzip < shop.backup.gz | paxon restore --config kv.yaml -
+
+  # A state machine.
+  paxon restore --dir /var/lib/tasks --cluster tasks-restored-4f2a9c1b07d3 tasks.backup`,
 		Args: oneBackup,
 		RunE: func(c *cobra.Command, args []string) error {
-			from := node.Source{File: config, Environment: os.Environ()}
-			if config == "" && !from.Has("cluster") {
+			r.From.Environment = os.Environ()
+			switch {
+			case (r.Dir == "") != (r.Cluster == ""), r.Dir != "" && r.From.File != "":
+				return cli.Usagef("--dir or --cluster: expected both of them, and no --config")
+			case r.Dir == "" && r.From.File == "" && !r.From.Has("cluster"):
 				return cli.Usagef("no --config: expected the configuration of the new process, or " +
 					"PAXON_CLUSTER and the other variables")
 			}
-			return backupcmd.Restore(c.Context(), p, from, args[0], backupStreams(c))
+			return r.Run(c.Context(), args[0], backupStreams(c))
 		},
 	}
-	c.Flags().StringVar(&config, "config", "",
+	f := c.Flags()
+	f.StringVar(&r.From.File, "config", "",
 		"the `CONFIG` of the new process, in YAML; PAXON_* variables override it")
+	f.StringVar(&r.Dir, "dir", "", "the data `DIRECTORY` of a state machine's process, in place of --config")
+	f.StringVar(&r.Cluster, "cluster", "", "the `NAME` of the new cluster, with --dir")
 	return c
 }
 

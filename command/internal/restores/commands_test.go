@@ -18,7 +18,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/backupcmd"
-	"paxon/command/internal/cli"
 	"paxon/node"
 	"paxon/process"
 )
@@ -73,7 +72,7 @@ func (f founder) restore(t *testing.T, file string, variables ...string) string 
 	variables = append(variables, "PAXON_CLUSTER="+f.cluster, "PAXON_DIR="+dir,
 		fmt.Sprintf("PAXON_PROCESS=%d", f.id), "PAXON_PEERS="+strings.Join(peers, ","))
 	from := node.Source{Environment: variables}
-	require.NoError(t, backupcmd.Restore(t.Context(), cli.Program{}, from, file, silent))
+	require.NoError(t, backupcmd.Restore{From: from}.Run(t.Context(), file, silent))
 	return dir
 }
 

@@ -145,25 +145,20 @@ func (s *site) machine(l *list, files vfs.FS) machine.Machine {
 	return l
 }
 
-// prepare gives a founder the backup: a state by machine.Begin, and a history by "paxon restore".
+// prepare gives a founder the backup of a state or of a history, by "paxon restore".
 func (s *site) prepare(config machine.Config) {
-	content, isState := readBackup(s.t, s.file)
-	if isState {
-		require.NoError(s.t, machine.Begin(config, bytes.NewReader(content)))
-		return
-	}
 	c := config.Node
 	dir := founder{c.Cluster, c.Process, c.Peers}.restore(s.t, s.file, "PAXON_API=127.0.0.1:0")
 	_, err := vfs.Clone(vfs.Default, c.Storage.FS, dir, c.Dir)
 	require.NoError(s.t, err)
 }
 
-func readBackup(t *testing.T, file string) (content []byte, isState bool) {
+func isState(t *testing.T, file string) bool {
 	t.Helper()
 	content, err := os.ReadFile(file)
 	require.NoError(t, err)
 	_, _, err = backup.Peek(t.Context(), bytes.NewReader(content))
-	return content, errors.Is(err, backup.ErrImage)
+	return errors.Is(err, backup.ErrImage)
 }
 
 func (s *site) context() context.Context {
@@ -255,7 +250,7 @@ func (s *site) restore(file string) cluster {
 			return e.At.Instance < first
 		})
 	}
-	if _, isState := readBackup(s.t, file); isState { // An unconverted process cannot begin on a state.
+	if isState(s.t, file) { // An unconverted process cannot begin on a state.
 		next.others = s.first
 	}
 	s.nodes.Kill()

@@ -22,7 +22,6 @@ import (
 
 	"paxon/examples/internal/trio/operator"
 	"paxon/examples/nearest"
-	"paxon/seasons"
 	"paxon/seasons/catalog"
 )
 
@@ -125,22 +124,14 @@ func TestABackupRestoresKeysAndRevisions(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, before.Kvs, 2)
 	file, name := operator.Backup(t, old.address(2, operatorPorts))
+	lost, err := writer.Put(ctx, &pb.PutRequest{Key: []byte("lost")})
+	require.NoError(t, err)
 	require.NoError(t, stop())
 
 	c := local(t)
-	program := func(args ...string) error {
-		task, err := parse("etcd", args, []seasons.Season{nearest.Season()}, io.Discard)
-		require.NoError(t, err)
-		return task(ctx)
+	for p := 1; p <= c.processes; p++ {
+		operator.Restore(t, file, name, c.path(p, ""))
 	}
-	args := []string{"--restore", file, "--dir", c.dir, "--port", fmt.Sprint(c.port), "--variant", c.variant}
-	require.ErrorContains(t, program(args...), name)
-	args = append(args, "--cluster", name)
-	require.NoError(t, program(args...))
-	require.ErrorContains(t, program(args...), "starts without --restore")
-	require.NoError(t, os.RemoveAll(c.path(3, "")))
-	require.NoError(t, program("--restore", file, "--config", c.path(3, ".yaml")))
-
 	c.name = name
 	await, stop = begin(ctx, t, c)
 	await(readyLine)
@@ -148,10 +139,14 @@ func TestABackupRestoresKeysAndRevisions(t *testing.T) {
 		after, err := kv(t, c.address(p, 0)).Range(ctx, all)
 		require.NoError(t, err)
 		require.Equal(t, fmt.Sprint(before.Kvs), fmt.Sprint(after.Kvs))
+		require.Greater(t, after.Header.Revision, lost.Header.Revision)
 	}
 	put, err := kv(t, c.address(3, 0)).Put(ctx, &pb.PutRequest{Key: []byte("c")})
 	require.NoError(t, err)
-	require.Equal(t, before.Header.Revision+1, put.Header.Revision)
+	require.Greater(t, put.Header.Revision, lost.Header.Revision)
+	all.Revision = lost.Header.Revision
+	_, err = kv(t, c.address(1, 0)).Range(ctx, all)
+	require.ErrorContains(t, err, "compacted")
 	require.NoError(t, stop())
 }
 

@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"time"
 
-	"paxon/examples/internal/restore"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 )
@@ -21,8 +20,6 @@ const usage = `Serves etcd's v3 API on Paxon. docs/etcd.md is the manual.
 
   %[1]s --dir DIR [--processes N] [--port PORT] [--variant NAME] [--cluster NAME]   a cluster on this machine
   %[1]s --config FILE   one process
-
-With --restore FILE, either form only prepares its directories for a new cluster on that backup.
 
 `
 
@@ -74,8 +71,6 @@ func parse(
 	flags.IntVar(&c.port, "port", 2379, "the first `PORT` for clients; links are 100 higher, operators 200")
 	flags.StringVar(&c.variant, "variant", catalog.Default, "the `NAME` of the composition")
 	flags.StringVar(&c.name, "cluster", "etcd", "the `NAME` of the cluster")
-	var backup string
-	restore.Flag(flags, &backup)
 	switch err := flags.Parse(args); {
 	case errors.Is(err, flag.ErrHelp):
 		say(stdout, usage+"Flags:", name)
@@ -86,17 +81,12 @@ func parse(
 		return nil, fmt.Errorf("%w: see --help", err)
 	case flags.NArg() > 0:
 		return nil, fmt.Errorf("argument %q: expected only flags: see --help", flags.Arg(0))
-	case *file == "" && backup == "":
-		return c.run, c.check()
 	case *file == "":
-		return func(ctx context.Context) error { return c.restore(ctx, backup) }, c.check()
-	case backup == "" && flags.NFlag() > 1, flags.NFlag() > 2:
-		return nil, errors.New("--config with another flag than --restore: expected all settings in the file")
+		return c.run, c.check()
+	case flags.NFlag() > 1:
+		return nil, errors.New("--config with another flag: expected all settings in the file")
 	}
 	config, err := load(*file, known)
-	if backup != "" {
-		return func(ctx context.Context) error { return restoreProcess(ctx, backup, config, stdout) }, err
-	}
 	if err == nil {
 		err = config.CheckExposure()
 	}

@@ -40,8 +40,6 @@ func TestMistakes(t *testing.T) {
 		"--dir x --port 65400":              "--port 65400: expected 1 to 65333",
 		"--dir x --variant nearest":         "--variant: ",
 		"--dir x --config y":                "--config with another flag",
-		"--config y --restore z --dir x":    "--config with another flag",
-		"--dir x --restore=":                "expected a file",
 		"--dir x --cluster a:":              `--cluster "a:"`,
 		"--config " + dir + "/none":         "none",
 		file("127.0.0.1:2379", "x"):         `p.yaml:1: listen: "x": expected host:port`,

@@ -130,6 +130,11 @@ func (s *Server) Serve(l net.Listener) error {
 		<-s.running.Done() // Close returns why the replica has stopped.
 		return err
 	}
+	if s.replica.Node().RestoredAt() > 0 {
+		// The first command raises the revision, and no client must see the lower one. After an error, the
+		// replica has stopped, or has fetched a later state.
+		_, _ = s.replica.Do(s.running, store.Encode(store.Sweep{}))
+	}
 	if err := s.grpc.Serve(l); !errors.Is(err, grpc.ErrServerStopped) {
 		return err
 	}

@@ -40,10 +40,11 @@ func (s *Store) Changes(from int64) []Change { return slices.Clip(s.log[s.logInd
 
 // logIndex returns where the log reaches a revision.
 func (s *Store) logIndex(revision int64) int {
-	if n := len(s.log); n > 1 && s.log[n-2].After.ModRevision < revision && revision <= s.revision {
+	n := len(s.log)
+	if n > 1 && s.log[n-2].After.ModRevision < revision && revision <= s.log[n-1].After.ModRevision {
 		return n - 1 // Most revisions have one change, and most callers want the newest.
 	}
-	return sort.Search(len(s.log), func(i int) bool { return s.log[i].After.ModRevision >= revision })
+	return sort.Search(n, func(i int) bool { return s.log[i].After.ModRevision >= revision })
 }
 
 // compact makes the revisions below one unreadable at once. Their memory is freed in steps, by sweep.

@@ -17,7 +17,7 @@ type Store struct {
 	// OnApply gets each command before it is applied. It may be nil.
 	OnApply func(machine.Command)
 
-	// revision is that of the last write. An empty store has revision 1.
+	// revision is that of the last write. An empty store has revision 1, and a restored one its floor.
 	revision int64
 	// compacted is the oldest revision that can be read, or -1 before the first compaction.
 	compacted int64
@@ -40,7 +40,7 @@ type Store struct {
 type Observer interface {
 	// Changed has the changes of a new revision, of which there is at least one.
 	Changed(revision int64, changes []Change)
-	// Restored says that an image has replaced the state, which had reached a revision.
+	// Restored says that the state has skipped revisions, as by an image. It had reached this one.
 	Restored(reached int64)
 }
 
@@ -70,6 +70,7 @@ func (s *Store) Apply(c machine.Command) []byte {
 		s.OnApply(c)
 	}
 	s.unabridged = nil
+	s.skipTo(int64(c.Floor))
 	request, err := Decode(c.Bytes)
 	if err == nil && c.Version >= Version {
 		err = s.Admit(request, roomOf(request))
@@ -86,6 +87,18 @@ func (s *Store) Apply(c machine.Command) []byte {
 		err = s.abridge(response)
 	}
 	return encodeResult(response, err)
+}
+
+// skipTo continues a restored store above the revisions of the old cluster. It compacts all below, so that a
+// client that watches from one of them learns that it has missed changes.
+func (s *Store) skipTo(floor int64) {
+	if floor <= s.revision {
+		return
+	}
+	if s.observer != nil {
+		s.observer.Restored(s.revision)
+	}
+	s.revision, s.compacted, s.swept = floor, floor, 0
 }
 
 // execute changes nothing if it returns an error, unless that is errUnanswered.

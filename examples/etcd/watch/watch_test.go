@@ -352,3 +352,31 @@ func TestACancelledWatcherGetsNoMore(t *testing.T) {
 		require.Empty(t, c.take(-1))
 	})
 }
+
+// The watchers are at the end of the backup, and at a revision that only the old cluster has had.
+func TestAFloorCompactsTheRevisionsOfTheOldCluster(t *testing.T) {
+	const floor = 1000
+	run(t, func(r *replica) {
+		t := r.t
+		r.put("a", 1)
+		r.put("a", 1)
+		from := func(revision int64) client {
+			w := prefix("a")
+			w.StartRevision = revision
+			return r.connect(w)
+		}
+		stale := []client{from(4), from(9)}
+		synctest.Wait()
+		r.mu.Lock()
+		r.Apply(machine.Command{Bytes: store.Encode(store.Sweep{}), Floor: floor})
+		r.mu.Unlock()
+		require.Empty(t, r.Changes(floor))
+		for _, c := range stale {
+			got := c.take(-1)
+			require.Len(t, got, 1)
+			require.EqualValues(t, floor, got[0].CompactRevision)
+		}
+		r.skip(&pb.PutRequest{Key: []byte("a")})
+		require.Equal(t, []int64{floor + 1}, revisions(from(floor).take(-1)))
+	})
+}

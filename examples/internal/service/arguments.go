@@ -6,17 +6,15 @@ import (
 	"fmt"
 	"io"
 
-	"paxon/examples/internal/restore"
 	"paxon/node"
 	"paxon/node/secure"
 )
 
-const usage = "expected one file, such as node1.yaml, or: -restore BACKUP node1.yaml"
+const usage = "expected one file, such as node1.yaml"
 
 // Arguments are what a command line asks for.
 type Arguments struct {
 	Config node.Config
-	Backup string // The file of -restore. Without one, the process runs.
 	// TokenForAll says that the program's routes need the token too, and not only those of the operator.
 	TokenForAll bool
 }
@@ -25,7 +23,6 @@ type Arguments struct {
 func Parse(args []string) (a Arguments, err error) {
 	flags := flag.NewFlagSet("", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
-	restore.Flag(flags, &a.Backup)
 	flags.BoolVar(&a.TokenForAll, "token-for-all", false, "")
 	if err := flags.Parse(args); err != nil {
 		return a, fmt.Errorf("%w: %s", err, usage)
@@ -38,7 +35,7 @@ func Parse(args []string) (a Arguments, err error) {
 	if err == nil && a.Config.API == "" {
 		err = &node.ConfigError{File: file, Key: "api", Came: "missing", Expected: "host:port"}
 	}
-	if err == nil && a.Backup == "" {
+	if err == nil {
 		err = a.checkExposure()
 	}
 	return a, err

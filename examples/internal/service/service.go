@@ -11,7 +11,6 @@ import (
 	"syscall"
 	"time"
 
-	"paxon/examples/internal/restore"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/api"
@@ -26,8 +25,8 @@ var ErrMalformed = errors.New("malformed request")
 // Routes has a function for each pattern of an http.ServeMux. Its answer is sent as JSON.
 type Routes map[string]func(*http.Request) (answer any, err error)
 
-// Main runs the process whose configuration the program's argument names, until SIGINT or SIGTERM. With
-// -restore, it only prepares the directory of that process. It returns the exit status.
+// Main runs the process whose configuration the program's argument names, until SIGINT or SIGTERM.
+// It returns the exit status.
 func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 	args, err := Parse(os.Args[1:])
 	if err != nil {
@@ -35,7 +34,7 @@ func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 		return 2
 	}
 	signal.Ignore(syscall.SIGPIPE)
-	if err := run(args, m, routes); err != nil {
+	if err := serve(args, m, routes); err != nil {
 		time.AfterFunc(time.Second, func() { os.Exit(1) }) //nolint:revive // The pipe may be full.
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -43,23 +42,9 @@ func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 	return 0
 }
 
-func run[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]) Routes) error {
+func serve[M machine.Machine](args Arguments, m M, routes func(*machine.Replica[M]) Routes) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if args.Backup == "" {
-		return serve(ctx, args, m, routes)
-	}
-	config := machine.Config{Node: args.Config}
-	if err := restore.From(ctx, args.Backup, config, m); err != nil {
-		return err
-	}
-	fmt.Println(restore.Report(config.Node.Dir, config.Node.Cluster))
-	return nil
-}
-
-func serve[M machine.Machine](
-	ctx context.Context, args Arguments, m M, routes func(*machine.Replica[M]) Routes,
-) error {
 	listener, err := api.Listen(args.Config.API)
 	if err != nil {
 		return err

@@ -2,14 +2,11 @@ package trio
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/cmd/paxon/cluster"
 	"paxon/examples/internal/trio/operator"
 	"paxon/node"
 )
@@ -23,9 +20,8 @@ func Restored(t *testing.T, old [3]*Process) [3]*Process {
 	}
 	all := Configure(t)
 	for _, p := range all {
-		require.ErrorContains(t, p.restore(file), name, "the refusal of the old name tells the new one")
 		p.rename(name)
-		require.NoError(t, p.restore(file))
+		operator.Restore(t, file, name, p.Config.Dir)
 		p.Start()
 	}
 	return all
@@ -40,29 +36,4 @@ func (p *Process) rename(name string) {
 	require.NoError(p.t, os.WriteFile(p.File, text, 0o644))
 	p.Config, err = node.ReadConfig(p.File)
 	require.NoError(p.t, err)
-}
-
-// restore runs the program with -restore until it ends.
-func (p *Process) restore(file string) error {
-	p.t.Helper()
-	executable, err := os.Executable()
-	require.NoError(p.t, err)
-	child, err := cluster.Spawn([]string{executable, "-restore", file, p.File}, p.File+".log")
-	require.NoError(p.t, err)
-	return Wait(p.t, child)
-}
-
-// Wait waits for a program that ends by itself. The error of a failure has the program's last words.
-func Wait(t *testing.T, child *cluster.Child) error {
-	t.Helper()
-	defer child.Kill()
-	select {
-	case <-child.Done():
-	case <-time.After(time.Minute):
-		require.FailNow(t, "the program does not end")
-	}
-	if errors.Is(child.Err(), cluster.ErrExited) {
-		return nil
-	}
-	return child.Err()
 }

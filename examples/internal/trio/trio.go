@@ -22,9 +22,7 @@ import (
 
 // Main is the body of TestMain. It runs the program if the executable was started as a process of the three.
 func Main(m *testing.M, program func()) {
-	runs := len(os.Args) == 2 && filepath.Ext(os.Args[1]) == ".yaml"
-	restores := len(os.Args) > 1 && os.Args[1] == "-restore"
-	if !runs && !restores {
+	if len(os.Args) != 2 || filepath.Ext(os.Args[1]) != ".yaml" {
 		m.Run()
 		return
 	}

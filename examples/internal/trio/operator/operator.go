@@ -10,6 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/machine"
+	"paxon/node"
 	"paxon/node/backup"
 )
 
@@ -25,6 +27,15 @@ func Backup(t *testing.T, address string) (file, name string) {
 	file = filepath.Join(t.TempDir(), "backup")
 	require.NoError(t, os.WriteFile(file, content, 0o600))
 	return file, summary.Name(summary.Cluster)
+}
+
+// Restore prepares a directory, as "paxon restore --dir" does.
+func Restore(t *testing.T, file, name, dir string) {
+	t.Helper()
+	content, err := os.ReadFile(file)
+	require.NoError(t, err)
+	c := machine.Config{Node: node.Config{Cluster: name, Dir: dir}}
+	require.NoError(t, machine.Begin(c, bytes.NewReader(content)))
 }
 
 func get(t *testing.T, address, path string) []byte {
