@@ -74,6 +74,10 @@ func Restore(config node.Config, recovery generalized.Recovery, items iter.Seq2[
 			}
 			batch = nil
 		}
-		yield(batch, nil)
+		if yield(batch, nil) {
+			// Founders compare where their histories end. So this empty batch keeps out those of a build
+			// without a floor, which would repeat versions.
+			yield(nil, nil)
+		}
 	})
 }

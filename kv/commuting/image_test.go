@@ -286,7 +286,7 @@ func TestImageOfRestoredCluster(t *testing.T) {
 		defer images.Close()
 		table, err := state.CheckpointOf(images, images.Newest())
 		require.NoError(t, err)
-		require.EqualValues(t, 2, table.Horizon)
+		require.EqualValues(t, 3, table.Horizon)
 	})
 }
 
