@@ -3,6 +3,7 @@ package machine_test
 import (
 	"context"
 	"fmt"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -194,6 +195,7 @@ func TestDifferenceIsNamed(t *testing.T) {
 		require.ErrorAs(c.t, c.AwaitEnd(3), &e)
 		require.Equal(c.t, &machine.DiffersError{
 			Process: 3, Peers: []process.ID{1, 2}, At: odd.At, Exact: true, Majority: true,
+			Go: map[process.ID]string{1: runtime.Version(), 2: runtime.Version(), 3: runtime.Version()},
 		}, e)
 		c.prepare = nil
 		c.empty(3)

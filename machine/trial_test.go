@@ -148,3 +148,66 @@ func TestTheTrialsOfALargeStateAreFewAndShort(t *testing.T) {
 		require.InDelta(c.t, 2*imageBytes, written.Load(), 4<<10)
 	})
 }
+
+// untried runs a cluster whose snapshots fail from the command "unfit" on, until the next command. The trials
+// are over before the test begins.
+func untried(t *testing.T, config nodetest.Config, test func(*cluster)) {
+	t.Helper()
+	run(t, config, func(_ *machine.Config, m *counter) {
+		refusing(m, "unfit")
+		m.before = func(machine.Command) { delete(m.counts, "unfit") }
+	}, func(c *cluster) {
+		for range 2 {
+			for range 1000 {
+				c.submit(1, "a")
+			}
+			c.pass(time.Second)
+		}
+		c.do(c.at[2], "unfit", 1)
+		c.pass(time.Second)
+		require.Empty(c.t, c.warnings(2))
+		test(c)
+	})
+}
+
+// The second is virtual time. Without a new attempt for each call, the growing pause would outlast it.
+func TestTruncateReturnsARefusalAtOnce(t *testing.T) {
+	for _, config := range []nodetest.Config{{}, byzantine()} {
+		untried(t, config, func(c *cluster) {
+			for range 6 {
+				_, err := c.at[2].Truncate(c.within(time.Second))
+				require.ErrorIs(c.t, err, errUnfit)
+				require.NotErrorIs(c.t, err, context.DeadlineExceeded)
+			}
+			c.refused(errUnfit.Error())
+
+			c.do(c.at[2], "b", 1)
+			_, err := c.at[2].Truncate(c.within(time.Second))
+			require.NoError(c.t, err, "an earlier failure does not count")
+		})
+	}
+}
+
+func TestARefusedBackupIsAWarningUntilASnapshotSucceeds(t *testing.T) {
+	backUp := func(c *cluster, to io.Writer) error {
+		_, err := c.at[2].Backup(c.ctx, to)
+		return err
+	}
+	for _, succeed := range []func(*cluster){
+		func(c *cluster) { require.NoError(c.t, backUp(c, io.Discard)) },
+		func(c *cluster) { c.truncate(2) },
+	} {
+		untried(t, nodetest.Config{}, func(c *cluster) {
+			require.ErrorIs(c.t, backUp(c, io.Discard), errUnfit)
+			c.refused(errUnfit.Error())
+			c.do(c.at[2], "b", 1)
+			succeed(c)
+			require.Empty(c.t, c.warnings(2))
+
+			gone, to := io.Pipe()
+			require.NoError(c.t, gone.Close())
+			require.ErrorIs(c.t, backUp(c, to), io.ErrClosedPipe)
+			require.Empty(c.t, c.warnings(2), "the caller's writer is no fault of the machine")
+		})
+	}
+}

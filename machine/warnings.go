@@ -1,7 +1,9 @@
 package machine
 
 import (
+	"context"
 	"fmt"
+	"io"
 	"time"
 
 	"paxon/internal/lasting"
@@ -56,6 +58,9 @@ func (h *host) harmWithoutSnapshot() string {
 	if lacking := h.part.Lacking(); len(lacking) > 0 {
 		return fmt.Sprintf("%v cannot catch up from it", lacking)
 	}
+	if h.counts.refused.Load() != nil {
+		return "it gives no backup"
+	}
 	return ""
 }
 
@@ -66,6 +71,32 @@ func (h *host) digested(err error) {
 	} else if h.counts.undigested.Swap(&err) == nil {
 		h.node.Log().WithError(err).Warn("a digest has failed: the state is not compared until one succeeds")
 	}
+}
+
+// noteBackup tells Status and the log how the snapshot of a backup has ended. The backup may be sent as it
+// is written, and its receiver then sees only that it breaks off. The failures of the caller do not count.
+func (h *host) noteBackup(ctx context.Context, to *mindedWriter, err error) {
+	switch {
+	case err == nil:
+		h.counts.refused.Store(nil)
+	case !to.failed && ctx.Err() == nil && h.Err() == nil && !h.stranded():
+		h.counts.refused.Store(&err)
+		h.node.Log().WithError(err).Warn("writing a snapshot has failed, and so has a backup: " +
+			"correct the machine")
+	}
+}
+
+// mindedWriter remembers whether a write has failed.
+type mindedWriter struct {
+	io.Writer
+	failed bool
+}
+
+// Write implements io.Writer.
+func (m *mindedWriter) Write(p []byte) (int, error) {
+	n, err := m.Writer.Write(p)
+	m.failed = m.failed || err != nil
+	return n, err
 }
 
 // causeOf returns the text of a stored error, or "" for nil.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"runtime"
 	"sync/atomic"
 	"time"
 
@@ -27,6 +28,8 @@ type counts struct {
 	silence                  silence
 	// These are why the last image could not be written, fetched or hashed. Each is nil after a success.
 	unwritten, unfetched, undigested atomic.Pointer[error]
+	// refused is why the machine has given no snapshot for the last backup. It is nil after any snapshot.
+	refused atomic.Pointer[error]
 }
 
 const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +
@@ -86,6 +89,7 @@ func (w worker) Snapshot(done func()) {
 func (w worker) noteSnapshot(err error) {
 	if err == nil {
 		w.counts.unwritten.Store(nil)
+		w.counts.refused.Store(nil)
 		return
 	}
 	w.counts.failed.Add(1)
@@ -224,6 +228,11 @@ func (w worker) Prune(below register.Instance, keep []state.Base, done func()) {
 }
 
 func (w worker) Differs(e *DiffersError) {
+	links := w.node.Vitals().Links
+	e.Go = map[process.ID]string{e.Process: runtime.Version()}
+	for _, p := range e.Peers {
+		e.Go[p] = links.Peers[p].Go
+	}
 	if e.Majority {
 		w.fail(e)
 		return

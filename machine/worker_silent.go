@@ -4,6 +4,7 @@ package machine
 // the history fills the disk. It is never aborted, because it may only be slow.
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"sync/atomic"
@@ -75,8 +76,8 @@ func (h *host) snapshotFailure() error {
 	if err := h.checkSilent(); err != nil {
 		return err
 	}
-	if unwritten := h.counts.unwritten.Load(); unwritten != nil {
-		return *unwritten
+	if failure := cmp.Or(h.counts.unwritten.Load(), h.counts.refused.Load()); failure != nil {
+		return *failure
 	}
 	return nil
 }

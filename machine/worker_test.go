@@ -79,6 +79,9 @@ func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
 				c.do(c.at[2], word, 2)
 				_, err := c.at[3].Truncate(c.within(time.Second))
 				require.ErrorIs(c.t, err, k.cause)
+				if _, err := c.at[3].Backup(c.ctx, io.Discard); err == nil {
+					require.NotEmpty(c.t, c.status(3).SnapshotFailure, "a backup says nothing about the disk")
+				}
 
 				broken.Store(false)
 				c.pass(5 * time.Second)

@@ -25,6 +25,8 @@ type DiffersError struct {
 	Majority bool
 	// States says that the digests of the states differ. The results may be the same.
 	States bool
+	// Go has the version of Go that has built Process and each of Peers, or "" if a build does not tell it.
+	Go map[process.ID]string
 }
 
 // discardAdvice names the folder, because the rest of the directory has the votes of the process.
@@ -34,19 +36,37 @@ const discardAdvice = "discard the state of the process that is wrong: delete it
 func (e *DiffersError) Error() string {
 	if e.States {
 		return fmt.Sprintf("machine: %v and %v have different states after the command %v: expected the "+
-			"same digest: remove clocks, randomness and map order from Apply and from the digest, let "+
-			"snapshots keep the whole state, and %s", e.Process, e.Peers, e.At, discardAdvice)
+			"same digest: %sremove clocks, randomness and map order from Apply and from the digest, let "+
+			"snapshots keep the whole state, and %s", e.Process, e.Peers, e.At, e.otherGo(), discardAdvice)
 	}
 	where := "a command at or before"
 	if e.Exact {
 		where = "the command"
 	}
-	return fmt.Sprintf("machine: %v and %v have different results for %s %v: expected the same: if a new "+
+	return fmt.Sprintf("machine: %v and %v have different results for %s %v: expected the same: %sif a new "+
 		"build has changed a result, start the old build again, and make the change under a higher "+
 		"Config.Version; otherwise remove clocks, randomness and map order from Apply, encode no result "+
 		"by gob, let a Durable machine store its mark in one write with the effects, run the same program "+
 		"everywhere, and %s",
-		e.Process, e.Peers, where, e.At, discardAdvice)
+		e.Process, e.Peers, where, e.At, e.otherGo(), discardAdvice)
+}
+
+// otherGo begins the advice if another Go has built a peer, or may have. It is empty otherwise.
+func (e *DiffersError) otherGo() (advice string) {
+	const steps = `follow "A new Go" in docs/upgrade.md`
+	own := e.Go[e.Process]
+	for _, p := range e.Peers {
+		switch theirs := e.Go[p]; theirs {
+		case own:
+		case "":
+			advice = fmt.Sprintf("%v is built with %s, and the older build of %v does not tell its Go: "+
+				"if its metric paxon_build_info shows another one, %s; otherwise: ", e.Process, own, p, steps)
+		default:
+			return fmt.Sprintf("%v is built with %s, but %v with %s, and a new Go can change the bytes of "+
+				"JSON, gzip or quoted text: %s; if that is not the cause: ", e.Process, own, p, theirs, steps)
+		}
+	}
+	return advice
 }
 
 // comparison is the state of comparing sums with one peer. Its numbers count entries.

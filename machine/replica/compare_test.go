@@ -76,3 +76,16 @@ func TestDifferentResultsNameTheCausesThatLeaveEqualStates(t *testing.T) {
 	require.ErrorContains(t, err, "gob")
 	require.ErrorContains(t, err, "Config.Version")
 }
+
+func TestADifferenceNamesAnotherGo(t *testing.T) {
+	for _, states := range []bool{false, true} {
+		text := func(first, second string) string {
+			built := map[process.ID]string{1: first, 2: second, 3: "go1.28.0"}
+			return (&DiffersError{Process: 3, Peers: []process.ID{1, 2}, States: states, Go: built}).Error()
+		}
+		require.NotContains(t, text("go1.28.0", "go1.28.0"), "Go")
+		require.Regexp(t, `p3 is built with go1.28.0, but p2 with go1.27.5, and a new Go .* docs/upgrade.md`,
+			text("", "go1.27.5"))
+		require.Regexp(t, `build of p1 does not tell its Go: .* paxon_build_info`, text("", "go1.28.0"))
+	}
+}

@@ -14,6 +14,7 @@ import (
 // abilities are what a build knows, and its clock.
 type abilities struct {
 	Version  string   `json:"version,omitempty"`
+	Go       string   `json:"go,omitempty"` // As runtime.Version has it.
 	Features []string `json:"features,omitempty"`
 	// Added is wire.Codec.Added.
 	Added map[wire.Tag]string `json:"added,omitempty"`

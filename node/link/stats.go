@@ -36,6 +36,8 @@ type PeerStats struct {
 	// Version is the peer's Config.Version at its last greeting. It is empty before the first one, and for
 	// builds that tell none.
 	Version string
+	// Go is the version of Go that has built the peer, such as "go1.27.5". It is empty in the same cases.
+	Go string
 	// Clock was the peer's time of day at that greeting, or is zero likewise. Greeted was that of this
 	// process, with a monotonic reading.
 	Clock, Greeted time.Time
@@ -88,6 +90,7 @@ func (l *Links) Stats() Stats {
 			Answered:        p.answering(),
 			Problem:         problem,
 			Version:         told.Version,
+			Go:              told.Go,
 			Clock:           clock,
 			Greeted:         told.greeted,
 			Connects:        p.counters.connects.Load(),

@@ -2,7 +2,9 @@ package backupcmd
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -20,6 +22,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/internal/harness/redistest"
 	"paxon/kv/host"
+	"paxon/machine"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/backup"
@@ -215,4 +218,46 @@ func TestTheNamesInABackupStayText(t *testing.T) {
 	require.NoError(t, describe(&out, s))
 	require.NotRegexp(t, "[\x1b\a]|paxos\n", out.String())
 	require.Contains(t, out.String(), `cluster: "demo\x1b]0;title\a-restored-`)
+}
+
+// refusing is a Durable machine without data. Its snapshots fail after so many bytes.
+type refusing struct {
+	words
+	after int
+}
+
+func (refusing) Open() ([]byte, error) { return nil, nil }
+func (refusing) Sync() error           { return nil }
+
+func (refusing) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		b.Return(nil)
+	}
+	b.Mark()
+}
+
+func (m refusing) Snapshot() (machine.Image, error) {
+	return func(w io.Writer) error {
+		_, err := w.Write(make([]byte, m.after))
+		return cmp.Or(err, errors.New("the field Jobs does not fit"))
+	}, nil
+}
+
+// A Durable machine has no trial snapshots, so only the backup can find the failure.
+func TestARefusedSnapshotIsNamed(t *testing.T) {
+	t.Parallel()
+	for _, after := range []int{0, 3 << 20} {
+		config := node.Config{
+			Cluster: "jobs", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
+			Log: "error",
+		}
+		config.Storage.SegmentBytes = 1 << 18
+		r, err := machine.Open(machine.Config{Node: config}, refusing{after: after})
+		require.NoError(t, err)
+		b := command(t, serve(t, api.NewReplica(r)))
+		err = b.Take(t.Context(), pipe, Streams{Out: io.Discard, Notes: io.Discard})
+		require.NoError(t, r.Close())
+		require.ErrorContains(t, err, "the field Jobs does not fit", after)
+		require.NotContains(t, err.Error(), "whether the process runs")
+	}
 }
