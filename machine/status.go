@@ -32,8 +32,8 @@ type Status struct {
 	Fetched uint64 `json:"fetched"`
 	// Failed counts the images since the start that could not be written.
 	Failed uint64 `json:"failed,omitempty"`
-	// SnapshotFailure is why the last snapshot could not be written. It is empty after a success. It is also
-	// set while a snapshot has written nothing for Config.Silence.
+	// SnapshotFailure is why the last snapshot could not be written, also for a backup. It is empty after a
+	// success. It is also set while a snapshot has written nothing for Config.Silence.
 	SnapshotFailure string `json:"snapshotFailure,omitempty"`
 	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool `json:"needsImage"`
@@ -60,6 +60,8 @@ type Status struct {
 	// Clock is the time that this replica would stamp. It is zero without a clock, and while the
 	// replica waits for the clocks of the members.
 	Clock time.Time `json:"clock,omitzero"`
+	// Clocks counts the members' clocks that Clock follows from. It takes two to overrule one that is ahead.
+	Clocks int `json:"clocks,omitempty"`
 	// ClockOffset is how far Config.Clock is ahead of the members' clocks, or behind them if it is negative.
 	// TimeAhead is how far Time is ahead of those. Both are 0 while they are within the tolerance.
 	ClockOffset time.Duration `json:"clockOffset,omitempty"`

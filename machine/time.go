@@ -96,6 +96,6 @@ func (h *host) clocksCompared() {
 func (h *host) describeClocks(s *Status) {
 	if c := h.part.Clocks(); c.Checked > 0 {
 		s.Clock, s.ClockOffset = epoch().Add(c.Checked), c.Own-c.Checked
-		s.TimeAhead = c.Ahead(s.Time.Sub(epoch()))
+		s.Clocks, s.TimeAhead = c.Witnesses, c.Ahead(s.Time.Sub(epoch()))
 	}
 }

@@ -17,6 +17,7 @@ import (
 
 	"paxon/internal/hidden"
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -183,4 +184,53 @@ func TestATimeThatIsAheadHasAWayBack(t *testing.T) {
 		k.prepare(c, m)
 		begin(c, m)
 	}, setBack)
+}
+
+// aheadAt gives one process a clock that is an hour ahead.
+func aheadAt(wrong process.ID) func(*machine.Config, *counter) {
+	return func(c *machine.Config, _ *counter) {
+		if c.Node.Process == wrong {
+			c.Clock = func() time.Time { return time.Now().Add(time.Hour) }
+		}
+	}
+}
+
+// The edit ends before the next regular comparison, so p1 has not heard the clocks of the new members.
+func TestAWrongClockMovesNoTimeWhileTheOthersAreReplaced(t *testing.T) {
+	run(t, nodetest.Config{Spares: 2}, aheadAt(1), func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.Start(4, 5)
+		edited := make(chan error, 1)
+		go func() {
+			_, err := c.Node(1).Edit(c.ctx, node.Edit{
+				Add: []process.ID{4, 5}, Remove: []process.ID{2, 3},
+				Addresses: map[process.ID]string{4: nodetest.Address(4), 5: nodetest.Address(5)},
+			})
+			edited <- err
+		}()
+		for i := range 100 {
+			_, err := c.at[1].Do(c.within(100*time.Millisecond), []byte("b"))
+			require.NoError(c.t, err, "command %d waits only for one round of answers", i)
+			c.pass(10 * time.Millisecond)
+		}
+		require.NoError(c.t, <-edited)
+		require.WithinDuration(c.t, time.Now(), c.status(1).Time, time.Second)
+	})
+}
+
+// The other members have no clocks here. To the non-voter, that is as if their answers were lost.
+func TestANonVoterDoesNotFollowTheOnlyClockThatItHears(t *testing.T) {
+	run(t, nodetest.Config{Spares: 1}, func(c *machine.Config, m *counter) {
+		aheadAt(1)(c, m)
+		c.NoClock = c.Node.Process == 2 || c.Node.Process == 3
+	}, func(c *cluster) {
+		c.Start(4)
+		e := node.Edit{Learn: []process.ID{4}, Addresses: map[process.ID]string{4: nodetest.Address(4)}}
+		_, err := c.Node(1).Edit(c.ctx, e)
+		require.NoError(c.t, err)
+		c.do(c.at[4], "a", 1)
+		s := c.status(4)
+		require.WithinDuration(c.t, time.Now(), s.Time, time.Second)
+		require.Equal(c.t, 2, s.Clocks)
+	})
 }

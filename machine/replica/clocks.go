@@ -60,6 +60,7 @@ type clocks struct {
 	settled bool          // Enough members have answered, or the wait for them is over.
 	since   time.Duration // Answers to earlier questions settle nothing.
 	waited  int           // For so long this replica has known a leader meanwhile.
+	epoch   uint64        // Of the members for whose answers it has waited.
 }
 
 // answer is the last answer of a peer. Its clock has shown now between the times asked and came.
@@ -108,20 +109,33 @@ func (p *Part) Clocks() (c Clocks) {
 		return Clocks{Own: own, Checked: own}
 	}
 	if jumped && p.clocks.settled { // The other clocks may have jumped too.
-		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
-		p.sendAll(p.question())
+		p.clocks.since = p.elapsed()
+		p.compareAnew()
 	}
 	if !p.clocks.settled {
 		return c
 	}
-	var least, most time.Duration
-	if c.Witnesses, least, most = p.witness(own, p.members()); c.Witnesses == 0 {
-		c.Witnesses, least, most = p.witness(own, nil) // A newcomer may know only members that have left.
+	members := p.members()
+	count, least, most := p.witness(own, members)
+	switch few := count < min(len(members), 2); {
+	case few && p.clocks.epoch != p.tob.Configurations.Latest().Epoch: // An edit has taken the witnesses.
+		p.compareAnew()
+		return c
+	case count == 0: // A newcomer may know only members that have left.
+		count, least, most = p.witness(own, nil)
+	case few: // The own clock of a non-voter checks the only other one.
+		count, least, most = p.witness(own, append(slices.Clip(members), p.net.Self()))
 	}
-	if c.Checked = c.Own; own < least-clockTolerance || own > most+clockTolerance {
+	if c.Witnesses, c.Checked = count, own; own < least-clockTolerance || own > most+clockTolerance {
 		c.Checked = least
 	}
 	return c
+}
+
+// compareAnew makes the stamps wait for the answers of the members, as after a start.
+func (p *Part) compareAnew() {
+	p.clocks.settled, p.clocks.waited = false, 0
+	p.sendAll(p.question())
 }
 
 // members are those that vote and have a replica.
@@ -212,6 +226,7 @@ func (p *Part) settleClocks() {
 	c := &p.clocks
 	if !c.settled {
 		own, _ := p.readClock() // A jump before now needs no further comparison.
+		c.epoch = p.tob.Configurations.Latest().Epoch
 		members, answered, down := p.members(), 0, 0
 		var lows, highs []time.Duration
 		for _, id := range members {
