@@ -39,12 +39,17 @@ func (b MachineBounds) Check(v seasons.Variant) error { return planFor(v).checkS
 // Machine is the model of a replicated machine on a variant that b.Check accepts. Each
 // replica saves its machine after any new instance, and keeps no history beyond that.
 func Machine(v seasons.Variant, b MachineBounds) Model {
-	v = rig.With(v, rig.Config{
+	s := b.Scene
+	c := rig.Config{
 		Durable: b.Durable, Flushes: func() bool { return !b.Buffered }, Change: b.Change, Later: later,
 		Limits: machine.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 16},
 		Part:   replica.Config{ImageBytes: 1, Silence: (lending - 1) * time.Second},
-	})
-	s := b.Scene
+	}
+	if s.version != nil { // The clocks stand still, and differ.
+		c.FirstVersion, c.Version = 1, s.version
+		c.Clock = func(h seasons.Host) time.Time { return time.Unix(int64(h.Net.Self()), 0) }
+	}
+	v = rig.With(v, c)
 	m := planFor(v).model(Bounds{Processes: MachineProcesses, Crashes: b.Crashes, Recoveries: b.Recoveries})
 	m.Build = func(h *Host) Part { return buildReplicated(h, v, s) }
 	m.Symmetric, m.Fragile, m.Tangled = nil, []process.ID{s.subject}, true
@@ -69,6 +74,9 @@ func (b MachineBounds) marks(restarts bool) []process.Fact {
 	if !restarts {
 		return marks
 	}
+	if b.Scene.version != nil && b.Scene.subject == away { // Its restart completes an upgrade.
+		return append(marks, appliedInNewVersion)
+	}
 	if b.Durable && b.Scene.subject != away {
 		marks = append(marks, sim.StartedOnMark)
 	} else {
@@ -90,6 +98,10 @@ const (
 	truncated      event = "history truncated"
 	startedAhead   event = "start with a machine that is ahead of the broadcast"
 	installResumed event = "start between the checkpoint of an image and its history"
+
+	termBegun           event = "term begun"
+	appliedInTerm       event = "command of a term applied"
+	appliedInNewVersion event = "command of a new version applied"
 )
 
 func (e event) String() string     { return string(e) }

@@ -51,6 +51,12 @@ func replicatedOf(h *Host) *replicated { return h.part.(*replicated) } //nolint:
 
 func (r *replicated) note(f process.Fact) { r.replica.Host().Witness.Note(f) }
 
+func (r *replicated) noteIf(holds bool, f process.Fact) {
+	if holds {
+		r.note(f)
+	}
+}
+
 // later is rig.Config.Later.
 func later(host seasons.Host, w rig.Work, do func()) {
 	r := seasons.Meet[replicated](host)
@@ -117,8 +123,14 @@ func (r *replicated) mark() {
 	r.first = h.history.first
 	for _, o := range h.seen {
 		n, _ := o.Of.(sim.Noted)
-		if f, starts := n.Fact.(rig.Starts); starts && f.Next > r.tob.Next() {
-			r.note(startedAhead)
+		switch f := n.Fact.(type) {
+		case rig.Starts:
+			r.noteIf(f.Next > r.tob.Next(), startedAhead)
+		case rig.Holds:
+			r.note(termBegun)
+		case rig.Gets:
+			r.noteIf(f.Term > 0, appliedInTerm)
+			r.noteIf(f.Version > 1, appliedInNewVersion)
 		}
 	}
 }

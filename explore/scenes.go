@@ -6,6 +6,7 @@ import (
 	"paxon/machine/replica"
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -22,6 +23,8 @@ type Scene struct {
 	subject process.ID
 	clients int // Replaces tob.Limits.Clients, unless it is 0.
 	marks   facts
+	// version gives each start of a process its version. It is nil unless the scene has terms and time.
+	version func(h seasons.Host) uint32
 }
 
 // restarts reports whether a process starts again in the prologue.
@@ -38,7 +41,7 @@ type (
 const away process.ID = 3
 
 // Scenes lists all scenes.
-func Scenes() []Scene { return slices.Concat(ofHistory(), ofTransfer(), ofInstall()) }
+func Scenes() []Scene { return slices.Concat(ofHistory(), ofTransfer(), ofInstall(), ofTerms()) }
 
 // opened is a script after which all have applied the opening of a session, and saved their machines.
 func opened() []Act {
@@ -149,5 +152,30 @@ func ofInstall() []Scene {
 		prologue: slices.Concat(opened(), missed(2), acts(apart(away), submit("a"), 1)),
 		calls:    calls{{heartbeat()}, nil, {tick()}},
 		marks:    facts{sim.ImageInstalled},
+	}}
+}
+
+// ofTerms are the scenes with terms, versions and the agreed time.
+func ofTerms() []Scene {
+	const doubt = 5 // After one more tick without a word of the holder, a candidate claims the next term.
+	unheard := either(quiet(), only[replica.Stance](all))
+	doubting := slices.Concat(opened(), acts(unheard, campaign(), away, 2),
+		slices.Repeat(acts(unheard, tick(), 2), doubt))
+	upgraded := func(h seasons.Host) uint32 {
+		if h.Net.Self() == away && h.Incarnation <= 1 {
+			return 1
+		}
+		return 2
+	}
+	return []Scene{{
+		Name: "term", subject: 2, prologue: doubting, lost: either(unheard, deaf(away)),
+		calls:   calls{nil, {tick()}, {submitInTerm("a")}},
+		marks:   facts{termBegun, appliedInTerm},
+		version: func(seasons.Host) uint32 { return 1 },
+	}, {
+		Name: "upgrade", subject: away, prologue: slices.Concat(opened(), acts(quiet(), tick(), 1)),
+		lost:    either(quiet(), unordered(2), only[replica.Stance](either(deaf(2), deaf(away)))),
+		calls:   calls{{submit("a")}, {tick()}},
+		version: upgraded,
 	}}
 }

@@ -38,6 +38,14 @@ func enter(name string, t machine.Ticket, command string) Call {
 
 func submit(command string) Call { return enter("submit "+command, machine.Ticket{}, command) }
 
+func campaign() Call { return onReplica("call Lead", func(r *replicated) { r.replica.Campaign() }) }
+
+func submitInTerm(command string) Call {
+	return onReplica("submit "+command+" in its term", func(r *replicated) {
+		r.replica.Submit([]machine.Entry{machine.InTerm(r.replica.Term(), []byte(command))}, nil)
+	})
+}
+
 // openSession must be the first entry of a run.
 func openSession() Call { return enter("open the session", machine.Ticket{Nonce: 1}, "") }
 

@@ -40,9 +40,14 @@ func ofMachines() []Row {
 		{staged("paxos", "overtaken", durable, 1), 19928, 82201, 39, true},
 		{staged("paxos", "overtaken", durable, 0, "storage"), 15862, 165191, 34, true},
 		{staged("paxos", "overtaken", buffered, 1, "storage"), 457139, 5136890, 45, true},
+		{staged("paxos", "term", durable, 0), 568, 1757, 44, false},
+		{staged("paxos", "term", durable, 1), 10310, 41786, 49, true},
+		{staged("paxos", "upgrade", durable, 1), 2990, 11660, 40, false},
+		{staged("paxos", "upgrade", memory, 1), 5958, 27412, 38, true},
 		{staged("crash-stop", "retry", memory, 1), 1226, 6918, 27, true},
 		{staged("winter", "fetch", durable, 1), 3061, 22582, 25, false},
 		{staged("fall", "fetch", durable, 1), 6696, 37885, 32, true},
+		{staged("fall", "term", memory, 0), 439, 1416, 38, true},
 		{staged("multi", "fetch", durable, 1), 6696, 37885, 32, true},
 	}
 }
@@ -60,6 +65,8 @@ func MachineFallen() []Fallen {
 		s.Variant = flawed.Prefix + s.Variant
 		return Fallen{Setting: s, Violates: violates, Choices: choices}
 	}
+	early := staged("rise-by-one", "upgrade", durable, 0)
+	early.Property = rig.Agreed // The replica that is too old also fails to catch up.
 	return []Fallen{
 		fallen(staged("results-by-memory", "retry", memory, 0), rig.Same, 2),
 		fallen(staged("mark-apart", "save", durable, 1), rig.Same, 19),
@@ -69,5 +76,8 @@ func MachineFallen() []Fallen {
 		fallen(staged("truncates-before-image", "save", memory, 1), rig.Imaged, 18),
 		fallen(staged("waits-for-absent", "save", memory, 0), rig.Alone, 1),
 		fallen(staged("image-forgets-promises", "promise", memory, 0), sim.WriteCommit, 15),
+		fallen(staged("term-checked-by-sender", "term", durable, 0), rig.Fenced, 2),
+		fallen(staged("image-forgets-time", "upgrade", memory, 0), rig.Imaged, 3),
+		fallen(early, rig.Agreed, 1),
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"paxon/machine/machinetest/rig"
 )
 
-func TestSM1SM2SM4SM5Fall(t *testing.T) {
+func TestThePropertiesOfMachinesFall(t *testing.T) {
 	var violated []string
 	for _, f := range setting.MachineFallen() {
 		t.Run(f.Variant, func(t *testing.T) { falls(t, f) })
@@ -23,7 +23,7 @@ func TestSM1SM2SM4SM5Fall(t *testing.T) {
 				r.Crashes >= f.Crashes
 		}), "the table has the sound counterpart of %s", f.Variant)
 	}
-	require.Subset(t, violated, []string{rig.Same, rig.Once, rig.Imaged, rig.Alone})
+	require.Subset(t, violated, []string{rig.Same, rig.Once, rig.Imaged, rig.Alone, rig.Fenced, rig.Agreed})
 }
 
 // The complete searches of most scenes are too long for a test.
