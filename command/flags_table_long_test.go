@@ -30,7 +30,7 @@ func flagsOfSim(t *testing.T) flagged {
 			"failover": "none", "faults": "loss", "joins": "true", "liars": "1", "lies": "none",
 			"links": "uneven", "out": "folder", "part": "all", "processes": "5", "replay": schedule,
 			"seed": "35", "seeds": "2", "steps": "9", "together": "0", "trace": "run.ndjson",
-			"variant": "paxos",
+			"terms": "true", "variant": "paxos",
 		},
 		mild:    map[string]string{"steps": "900000"},
 		efforts: []string{"--seed=5", "--seed=5 --seeds=12"},

@@ -183,6 +183,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.BoolVar(&o.Joins, "joins", false,
 		"let machines join by name and as spares, and check the automatic membership changes; "+
 			"--duration becomes 1.2s")
+	f.BoolVar(&o.Terms, "terms", false,
+		"with --part machine: give every run terms, versions and clocks, and not only every eighth")
 	f.IntVar(&o.Liars, "liars", 0, "number of processes that lie; for a Byzantine variant")
 	f.StringVar(&o.Lies, "lies", "all", "kinds of lie that runs may have: a `LIST` of "+
 		liar.Format(liar.Lies())+"; all, or none for twins only")

@@ -97,20 +97,32 @@ find long values in open instances. Only --bandwidth then limits the links.
 
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,
-and read. Small limits make snapshots, truncations and installs frequent, and
-the table counts them. Two more faults occur, at one replica at a time, and only
+and read. Each replica calls Lead, and its job sends commands. Small limits make
+snapshots, truncations, installs and new terms frequent, and the table counts
+them. Four more faults occur. The first two hit one replica at a time, and only
 if another replica has the state:
 
   empty      like restart, without the state of the machine
   image      like restart, with a damaged snapshot; the process must start
+  upgrade    one process after the other restarts with the next version of the machine,
+             and some go back on the way (variants that survive the crash of all
+             processes)
+  clock      the clock of one replica steps forward or back by 0.7 s or an hour, for a
+             time (variants without liars)
 
 A failure names its property:
 
-  SM1 Same    all replicas have the same state at the same position
-  SM2 Once    a command takes effect at most once, and has one result
-  SM3 Latest  commands and reads are linearizable
-  SM4 Image   SM1 holds for a replica that has restored a snapshot
-  SM5 Alone   the storage of a replica stays bounded while another one is down
+  SM1 Same     all replicas have the same state at the same position; it includes the
+               time, the version and the term of each command
+  SM2 Once     a command takes effect at most once, and has one result
+  SM3 Latest   commands and reads are linearizable
+  SM4 Image    SM1 holds for a replica that has restored a snapshot
+  SM5 Alone    the storage of a replica stays bounded while another one is down
+  SM6 Fenced   a term has one job, and none of its commands follows a later term
+  SM7 Agreed   the time and the version advance, and never go back; a version comes
+               into force only once all replicas have it
+  SM8 Working  after the faults, the command of some job is applied
+  Near time    one wrong clock does not move the agreed time ahead
 
 --network namespaces gives each process a network namespace, where packets
 vanish instead of connections. It needs Linux with the tools ip and nsenter, and
@@ -155,7 +167,8 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 	f.IntVar(&o.Histories, "histories", 1, "number of histories of each variant")
 	f.DurationVar(&o.Duration, "duration", 10*time.Second, "time with faults, per history")
 	f.StringVar(&o.Faults, "faults", cli.Everything, "kinds of fault that histories may have: a `LIST` of "+
-		cli.List(torture.Kinds())+"; with --machine empty and image in place of restore; all or none")
+		cli.List(torture.Kinds())+"; with --machine empty, image, upgrade and clock in place of restore; "+
+		"all or none")
 	f.StringVar(&o.Lies, "lies", "", "kinds of lie with a Byzantine variant: a `LIST` of "+
 		cli.List(liar.Lies())+"; all (the default) or none")
 	f.StringVar(&o.Bandwidth, "bandwidth", "", "`RATE` of each uplink and downlink, such as 20Mbit")

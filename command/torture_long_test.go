@@ -55,6 +55,14 @@ func TestTortureMachine(t *testing.T) {
 	}
 }
 
+// TestTortureUpgradesAndStepsClocks wants terms and both faults, with a FirstVersion and without one.
+func TestTortureUpgradesAndStepsClocks(t *testing.T) {
+	r := paxon(t, "", "torture", "--machine", "--faults", "upgrade,clock", "--duration", "3s", "--seed", "2",
+		"--histories", "2", "--clients", "3", "--dir", t.TempDir())
+	require.Zero(t, r.status, r.stderr)
+	require.Regexp(t, `ALL( +│ +\d+){10}( │ +[1-9]\d*){3} │ OK `, r.stdout)
+}
+
 // TestTortureSalvages wants a survivor that owes something, with each form of the machine and without one.
 // The even seeds have no small limits, whose checkpoints would hide a loss. Seed 8 crashes without a pause.
 func TestTortureSalvages(t *testing.T) {

@@ -100,6 +100,9 @@ func TestTortureUsage(t *testing.T) {
 		"--variant byzantine --faults members":     "whose members can change",
 		"--variant winter --faults move":           "that survives the crash of all processes",
 		"--bandwidth 100":                          "--bandwidth \"100\": expected bits a second",
+
+		"--machine --variant winter --faults upgrade":  "that survives the crash of all processes",
+		"--machine --variant byzantine --faults clock": "without liars",
 	} {
 		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
 		assert.Equal(t, shell.StatusUsage, r.status, args)

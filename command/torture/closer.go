@@ -41,6 +41,9 @@ func (r *replicas) settle(ctx context.Context) error {
 		return err
 	}
 	r.drained = time.Time{} // All replicas have caught up.
+	if err := c.demandAgreed(ctx, alive); err != nil {
+		return err
+	}
 	if err := c.absence(ctx, alive); err != nil {
 		return err
 	}
@@ -74,7 +77,7 @@ func (c *closer) try(m *member, kind journals.Kind, size int) (amiss string, err
 	}
 	defer s.leave()
 	q := request{kind: kind}
-	if kind == journals.Do {
+	if kind == journals.Do || kind == journal.InTerm {
 		c.sent++
 		q.value = newValue(c.Clients, c.sent, size)
 	}

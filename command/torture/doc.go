@@ -56,12 +56,20 @@
 // In a MachineRound the processes run package journal. Clients send commands, with and without sessions, and
 // read after each. One replica at a time may lose its state, until it has answered a read again.
 //
-// TT4, TT6 and TT9 to TT14 hold as above, but the votes of a Durable machine add nothing to TT13. After the
-// faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4. The
-// round judges one more property, if the variant can do without a replica:
+// Each replica calls Lead, and has a client for its job. The faults Upgrade and Clock change versions and
+// Config.Clock. The clock of the operating system never steps.
 //
-//	SM5 Alone  one replica stays down while the others apply more than 10 MiB of commands; the directory
-//	           of each must then shrink to less than it has applied meanwhile
+// TT4, TT6 and TT9 to TT14 hold as above, but the votes of a Durable machine add nothing to TT13. After the
+// faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4, SM6,
+// and most of SM7. The round judges the following. SM5 needs a variant that can do without a replica, and the
+// others need a round without liars:
+//
+//	SM5 Alone    one replica stays down while the others apply more than 10 MiB of commands; the directory
+//	             of each must then shrink to less than it has applied meanwhile
+//	SM7 Agreed   no replica meets a version that it lacks; after the faults, the version of the last upgrade
+//	             comes into force, and the agreed time catches up with the true one
+//	SM8 Working  after the faults, the command of some job is applied
+//	Near time    the agreed time is at most 2 s ahead after the faults, although one clock was an hour ahead
 //
 // The shared disks of Summer are outside of these directories, and are not measured.
 package torture

@@ -45,6 +45,11 @@ const (
 	Empty Kind = "empty"
 	// Image is a Restart with a damaged image, or a Durable machine's damaged head. The process must start.
 	Image Kind = "image"
+	// Upgrade restarts one process after the other with the next version of its machine, by SIGTERM or
+	// kill -9. Some go back on the way. The other faults go on meanwhile, except Members.
+	Upgrade Kind = "upgrade"
+	// Clock makes the clock of a replica step forward or back for a time. It hits one replica in a round.
+	Clock Kind = "clock"
 	// Move kills all processes, and starts them at new addresses, which only their files tell.
 	Move Kind = "move"
 	// Restore takes a backup, destroys the cluster, and begins a new one on the backup. That one adds a
@@ -72,17 +77,19 @@ func (k Kind) Needs(v seasons.Variant, processes int) string {
 	for i := range all {
 		all[i] = process.ID(i + 1)
 	}
-	withoutRestart := slices.Contains([]Kind{Kill, Stop, Limp, Partition, Delay}, k)
+	withoutRestart := slices.Contains([]Kind{Kill, Stop, Limp, Partition, Delay, Clock}, k)
 	switch {
 	case k.Shared() && !v.Disks:
 		return "with shared disks"
+	case k == Clock && v.Liars != nil:
+		return "without liars"
 	case withoutRestart || k.Shared():
 		return ""
 	case !v.Recovers:
 		return "whose processes restart"
 	case k == Members && !Editable(v):
 		return "whose members can change"
-	case k == Move && !cluster.Survives(v, processes, all):
+	case (k == Move || k == Upgrade) && !cluster.Survives(v, processes, all):
 		return "that survives the crash of all processes"
 	}
 	return ""
@@ -98,7 +105,8 @@ func Kinds() []Kind {
 
 // machineKinds lists the kinds of a MachineRound.
 func machineKinds() []Kind {
-	return append(slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Restore }), Empty, Image)
+	kinds := slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Restore })
+	return append(kinds, Empty, Image, Upgrade, Clock)
 }
 
 // ParseFaults reads a list of kinds, "all" or "none".

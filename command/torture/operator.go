@@ -22,10 +22,11 @@ func Editable(v seasons.Variant) bool {
 	return v.Fixed == "" && (v.Roles == nil || v.Roles.Assisted()) && v.Recovers
 }
 
-// operator makes the edits of a round, one at a time.
+// operator makes the edits and the upgrades of a round, one at a time.
 type operator struct {
-	busy sync.Mutex
-	used int // So many spares were added.
+	busy     sync.Mutex
+	used     int    // So many spares were added.
+	upgrades uint32 // So many are complete.
 }
 
 // serving are the processes that belong to the cluster now.

@@ -24,6 +24,7 @@ type Events struct {
 	Truncations int
 	Installs    int // Images that were fetched from a peer.
 	Absences    int // Checks of SM5.
+	Terms       int // Those with a command in the final journal.
 }
 
 // Add adds the counts of another round.
@@ -32,6 +33,7 @@ func (e *Events) Add(f Events) {
 	e.Truncations += f.Truncations
 	e.Installs += f.Installs
 	e.Absences += f.Absences
+	e.Terms += f.Terms
 }
 
 // replicas is the workload of MachineRound.
@@ -46,10 +48,11 @@ type replicas struct {
 	statuses map[*session]machine.Status // The last one of each start.
 	spoiled  *member                     // Its state may be lost: it has answered no read since a fault.
 	since    int64                       // The end of that fault, on the clock of the history.
+	wrong    *member                     // Its clock steps. It is nil before the first fault Clock.
 }
 
 // MachineRound is Round for processes that run package journal. It needs Config.Files. The error names the
-// property, if one of SM1 to SM5 is violated.
+// property, if one of SM1 to SM8 is violated.
 func MachineRound(ctx context.Context, config Config) (Report, error) {
 	r := &replicas{
 		round: newRound(config), statuses: map[*session]machine.Status{},
@@ -57,6 +60,7 @@ func MachineRound(ctx context.Context, config Config) (Report, error) {
 	}
 	defer r.http.CloseIdleConnections()
 	err := r.run(ctx, r)
+	r.events.Terms = countTerms(r.journal.Final)
 	report := Report{Journal: r.journal, Events: r.events, Faults: r.faults, Loss: r.loss}
 	if err != nil {
 		return report, err // The check needs the final journal.
@@ -75,7 +79,7 @@ func (r *replicas) clients() (all []func(context.Context) error) {
 	for _, m := range r.correct() {
 		if r.Variant.Roles.Keeps(m.id) {
 			r.keepers = append(r.keepers, m)
-			all = append(all, func(ctx context.Context) error { return r.watch(ctx, m) })
+			all = append(all, func(ctx context.Context) error { return r.watch(ctx, m) }, r.employer(m))
 		}
 	}
 	for i := range r.Clients {
@@ -169,6 +173,9 @@ func (r *replicas) call(s *session, lane *int, q request, timeout time.Duration)
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	o := journals.Operation{Kind: q.kind, Client: *lane, Process: s.process, Value: q.value}
+	if q.kind == journal.InTerm {
+		o.Kind, o.InTerm = journals.Do, true
+	}
 	o.Call = r.recorder.now()
 	reply, err := journal.Call(ctx, r.http, s.machine.URL(),
 		journal.Request{Kind: q.kind, Command: payloadOf(q.value), Ticket: q.ticket})
@@ -176,6 +183,9 @@ func (r *replicas) call(s *session, lane *int, q request, timeout time.Duration)
 		return reply, fmt.Errorf("%v: %w", s.process, err)
 	}
 	o.Answer, o.Return = reply.Answer, r.recorder.now()
+	if o.InTerm && o.Outcome == journals.NoEffect && o.Job.Term == 0 {
+		return reply, nil // The replica has no job, so it has sent nothing.
+	}
 	if o.Kind == journals.Do && o.Outcome == journals.Unknown {
 		*lane = r.recorder.lane()
 	}

@@ -19,6 +19,7 @@ import (
 
 	"paxon/command/torture/journal"
 	"paxon/history/journals"
+	"paxon/machine"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -40,12 +41,16 @@ func (j *oneJournal) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if kind == journals.Do {
+	if kind == journals.Do || kind == journal.InTerm {
 		value, _, _ := strings.Cut(string(command), " ")
 		e := journals.Entry{At: tob.Position{Instance: j.now.At.Instance + 1}, Value: value}
+		if kind == journal.InTerm {
+			e.Term = 1
+		}
 		j.now.Entries, j.now.State, j.now.At = append(j.now.Entries, e), j.now.State.Append(e), e.At
 	}
 	reply := j.now
+	reply.Status.Time, reply.Job.Term = time.Now(), 1
 	if reply.Outcome = journals.Done; kind != journal.Whole {
 		reply.Entries = nil
 	}
@@ -77,6 +82,10 @@ func TestMachineJudges(t *testing.T) {
 		"SM4 Image": flawed(t, journals.View, func(r *journal.Reply) {
 			r.State.Sum, r.Restored = 0, true
 		}),
+		"SM6 Fenced": flawed(t, journals.View, func(r *journal.Reply) { r.Job.Began++ }),
+		"Near time": flawed(t, journals.View, func(r *journal.Reply) {
+			r.Status.Time = r.Status.Time.Add(time.Hour)
+		}),
 	} {
 		_, err := MachineRound(t.Context(), config)
 		require.ErrorContains(t, err, want)
@@ -88,6 +97,27 @@ func TestMachineSilent(t *testing.T) {
 	config.Settle = time.Nanosecond
 	_, err := MachineRound(t.Context(), config)
 	require.ErrorContains(t, err, "p1 had not answered a call of do")
+}
+
+func TestTheTermTheVersionAndTheTimeMustSettle(t *testing.T) {
+	jobless := flawed(t, journal.InTerm, func(r *journal.Reply) { r.Outcome = journals.Unknown })
+	timeless := flawed(t, journals.View, func(r *journal.Reply) { r.Status.Time = time.Time{} })
+	for _, c := range []struct {
+		config   Config
+		upgrades uint32
+		want     string
+	}{
+		{jobless, 0, "SM8 Working"},
+		{timeless, 0, "the agreed time was 0001.*SM7 Agreed"},
+		{flawed(t, "", nil), 1, "all processes had 2.*SM7 Agreed"},
+	} {
+		c.config.Settle, c.config.Patience = time.Nanosecond, time.Minute
+		r := &replicas{
+			round: newRound(c.config), statuses: map[*session]machine.Status{}, http: &http.Client{},
+		}
+		r.operator.upgrades = c.upgrades
+		require.Regexp(t, c.want, r.run(t.Context(), r))
+	}
 }
 
 // storing is a round without faults whose replicas keep so many bytes after each number of commands.

@@ -329,6 +329,11 @@ func (r *round) hit(ctx, faulty context.Context, m *member, f fault) error {
 	case Limp:
 		r.limp(faulty, m, f.lasts)
 		return nil
+	case Upgrade, Clock:
+		if machines, is := r.work.(*replicas); is && f.kind.Needs(r.Variant, r.Processes) == "" {
+			return machines.unsettle(ctx, faulty, m, f)
+		}
+		return nil
 	case Move, Restore, Salvage:
 		return nil // They end an era, or the round.
 	case Partition, Delay:

@@ -120,6 +120,9 @@ func (r *round) beginOn(ctx context.Context, backup io.Reader) error {
 	if err := r.Restore(ctx, &r.Config, backup); err != nil {
 		return err
 	}
+	if err := r.installAll(); err != nil {
+		return err
+	}
 	return r.startAgain(ctx)
 }
 

@@ -56,7 +56,7 @@ func newJudge(h History) judge {
 func Check(h History, timeout time.Duration) history.Result {
 	j := newJudge(h)
 	r := history.Result{Verdict: history.Violation, Counts: j.counts()}
-	for _, check := range []func() string{j.entries, j.results, j.same} {
+	for _, check := range []func() string{j.entries, j.agreed, j.fenced, j.jobs, j.results, j.same} {
 		if r.Reason = check(); r.Reason != "" {
 			return r
 		}

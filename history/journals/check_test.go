@@ -25,12 +25,13 @@ const (
 
 // legal has one call after the other. Command b takes effect after its call has ended, and c never.
 func legal() History {
-	a, b := Entry{tob.Position{Instance: 2}, "a"}, Entry{tob.Position{Instance: 5}, "b"}
-	first := Answer{Outcome: Done, State: State{}.Append(a), At: a.At}
+	a := Entry{At: tob.Position{Instance: 2}, Value: "a", Time: 10, Version: 1, Term: 2}
+	b := Entry{At: tob.Position{Instance: 5}, Value: "b", Time: 10, Version: 2, Term: 3}
+	first := Answer{Outcome: Done, State: State{}.Append(a), At: a.At, Job: Job{Term: 2}}
 	h := History{Final: []Entry{a, b}, Operations: []Operation{
-		doA:      {Kind: Do, Value: "a", Answer: first},
+		doA:      {Kind: Do, Value: "a", InTerm: true, Answer: first},
 		retryA:   {Kind: Do, Value: "a", Answer: first},
-		unknownB: {Kind: Do, Value: "b", Answer: Answer{Outcome: Unknown}},
+		unknownB: {Kind: Do, Value: "b", InTerm: true, Answer: Answer{Outcome: Unknown}},
 		readA:    {Kind: Read, Answer: first},
 		readB:    {Kind: Read, Answer: Answer{Outcome: Done, State: first.State.Append(b)}},
 		lostC:    {Kind: Do, Value: "c", Answer: Answer{Outcome: Unknown}},
@@ -65,6 +66,15 @@ func TestViolations(t *testing.T) {
 		"SM3 Latest: .*not.* 0 ent": func(o []Operation, _ []Entry) { o[readA].State = State{} },
 		"SM3 Latest: .*not.* 1 ent": func(o []Operation, _ []Entry) { o[viewA].Kind = Read },
 		"SM3 Latest: .*not.* 2 ent": func(o []Operation, _ []Entry) { o[unknownB].Call = 100 },
+		"SM1 Same: .* do .* at 2/0": func(_ []Operation, f []Entry) { f[0].Time-- },
+		"SM6 Fenced: .* in term 0":  func(_ []Operation, f []Entry) { f[1].Term = 0 },
+		"SM6 Fenced: .* in term 1":  func(_ []Operation, f []Entry) { f[0].Term = 1 },
+		"SM6 Fenced: .* in term 3":  func(o []Operation, _ []Entry) { o[unknownB].InTerm = false },
+		"SM6 Fenced: .* ended term": func(_ []Operation, f []Entry) { f[1].Term = 1 },
+		"SM6 Fenced: .* one in a":   func(o []Operation, _ []Entry) { o[viewA].Job.Began++ },
+		"SM6 Fenced: .* 4 without":  func(o []Operation, _ []Entry) { o[readB].Job = Job{Term: 4, Saw: 1} },
+		"SM7 Agreed: .*Time:9":      func(_ []Operation, f []Entry) { f[1].Time = 9 },
+		"SM7 Agreed: .*Version:0":   func(_ []Operation, f []Entry) { f[1].Version = 0 },
 		"SM4 Image: ": func(o []Operation, _ []Entry) {
 			o[viewA].State, o[viewA].Restored = State{}, true
 		},

@@ -1,5 +1,5 @@
 // Package journals checks a replicated state machine from outside. The machine is a journal: it appends each
-// command with its position, and returns its new State.
+// command with its position, time, version and term, and returns its new State.
 //
 //	Implements   Check and Draw of a History
 //	Uses         Porcupine
@@ -15,4 +15,7 @@
 //	            there if an answer says so; all its results are equal
 //	SM3 Latest  commands and reads are linearizable
 //	SM4 Image   SM1, for a replica that has restored an image
+//	SM6 Fenced  a term has one job; each command of a term has the term of its job, and precedes both the
+//	            commands and the jobs of later terms
+//	SM7 Agreed  neither the time nor the version goes back
 package journals

@@ -13,6 +13,17 @@ import (
 type Entry struct {
 	At    tob.Position
 	Value string
+	// These are the fields of its machine.Command. The time is in microseconds since 1970.
+	Time    int64
+	Version uint32
+	Term    uint64
+}
+
+// Job is one job of Replica.Lead. The zero Job stands for none.
+type Job struct {
+	Term  uint64
+	Began int64 // In nanoseconds since 1970. It tells two jobs with one term apart.
+	Saw   int   // The length of the journal at its beginning.
 }
 
 // State stands for a journal. The zero State is the empty one.
@@ -23,7 +34,7 @@ type State struct {
 
 // Append returns the state with one more entry.
 func (s State) Append(e Entry) State {
-	return State{s.Length + 1, xxh3.HashStringSeed(e.At.String()+" "+e.Value, s.Sum)}
+	return State{s.Length + 1, xxh3.HashStringSeed(fmt.Sprint(e), s.Sum)}
 }
 
 func (s State) String() string { return fmt.Sprintf("%d entries with the sum %016x", s.Length, s.Sum) }
@@ -49,12 +60,13 @@ const (
 	Unknown  Outcome = "unknown"
 )
 
-// Answer is the answer of a replica. The other fields count only if the Outcome is Done.
+// Answer is the answer of a replica. State, At and Restored count only if the Outcome is Done.
 type Answer struct {
 	Outcome  Outcome
 	State    State
 	At       tob.Position // Of the command; for View, the last position that is applied.
 	Restored bool         // The replica has restored an image since its start.
+	Job      Job          // It ran at the replica when the call arrived.
 }
 
 // Operation is one call.
@@ -64,6 +76,7 @@ type Operation struct {
 	Process      process.ID
 	Call, Return int64  // On a clock that all callers share.
 	Value        string // Of Do.
+	InTerm       bool   // Of Do: the job of the replica was to send the command, by Term.Do.
 	Answer
 }
 

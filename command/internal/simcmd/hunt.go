@@ -151,6 +151,9 @@ func (o *Options) again(h hunted) string {
 	if o.Joins {
 		what += " --joins"
 	}
+	if o.Terms {
+		what += " --terms"
+	}
 	if o.Liars > 0 || o.given("liars") {
 		what += fmt.Sprintf(" --liars %d", o.Liars)
 	}

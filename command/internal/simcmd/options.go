@@ -42,7 +42,7 @@ type Options struct {
 	Broadcasts    int
 	Together      int
 	Edits         int
-	Joins         bool
+	Joins, Terms  bool
 	Liars         int
 	Lies          string
 	Duration      time.Duration
@@ -384,6 +384,9 @@ func (o *Options) config(v seasons.Variant, faults sim.Config) sim.Config {
 
 // kinds are the runs of one variant.
 func (o *Options) kinds(v seasons.Variant, faults sim.Config) ([]simulate.Kind, error) {
+	if o.Terms && o.Part != string(sim.OfMachine) {
+		return nil, cli.Usagef("--terms with --part %s: expected --part machine", o.Part)
+	}
 	if o.Part == string(sim.OfCASPaxos) {
 		return []simulate.Kind{simulate.CASPaxos(o.Processes)}, nil
 	}
@@ -393,6 +396,7 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Config) ([]simulate.Kind, 
 		if p := o.brokenMachine(); p != nil {
 			change = p.Change
 		}
+		change.Terms = change.Terms || o.Terms
 		return []simulate.Kind{simulate.Machine(c, change)}, nil
 	}
 	if err := o.refusal(v); err != nil {

@@ -53,8 +53,8 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 	}
 	kinds, err := parse(o.Faults)
 	if _, unknown := torture.ParseMachineFaults(o.Faults); err != nil && unknown == nil {
-		return nil, nil, cli.Usagef("--faults %s: expected %s and %s only with --machine",
-			o.Faults, torture.Empty, torture.Image)
+		return nil, nil, cli.Usagef("--faults %s: expected %s, %s, %s and %s only with --machine",
+			o.Faults, torture.Empty, torture.Image, torture.Upgrade, torture.Clock)
 	}
 	if err != nil {
 		return nil, nil, cli.Usagef("--faults: %w", err)

@@ -18,11 +18,15 @@ const backupPath = path + "backup"
 // Salvage writes a backup from the storage of a stopped replica of the form Memory. The instances below the
 // result are known to be decided.
 func Salvage(ctx context.Context, dir string, w io.Writer) (register.Instance, error) {
+	version, err := installed(dir)
+	if err != nil {
+		return 0, err
+	}
 	s, err := node.OpenSurvivor(dir, storage.Options{})
 	if err != nil {
 		return 0, err
 	}
-	err = machine.SalvageBackup(ctx, s, 0, &memory{}, w)
+	err = machine.SalvageBackup(ctx, s, version, &memory{}, w)
 	return s.Decided, errors.Join(err, s.Close())
 }
 

@@ -18,6 +18,8 @@ const (
 	Session journals.Kind = "session" // It opens a session.
 	Whole   journals.Kind = "whole"   // A read that returns all entries.
 	Tail    journals.Kind = "tail"    // The entries from Request.From on. It needs no quorum.
+	InTerm  journals.Kind = "term"    // A command that the job of the replica sends, if it has one.
+	Step    journals.Kind = "step"    // Its command is two durations: the error of the clock, and how long.
 )
 
 // path is the beginning of a request's path. The kind follows.
@@ -26,7 +28,7 @@ const path = "/journal/"
 // Request is a call of a replica.
 type Request struct {
 	Kind    journals.Kind
-	Command []byte // Of Do.
+	Command []byte // Of Do, InTerm and Step.
 	Ticket  string // Of Do in a session.
 	From    int    // Of Tail: the index of the first entry.
 }

@@ -39,7 +39,8 @@ func (m *memory) add(e journals.Entry) { m.entries, m.state = append(m.entries, 
 
 // Apply appends a command without its trailing spaces.
 func (m *memory) Apply(c machine.Command) []byte {
-	m.add(journals.Entry{At: c.At, Value: string(bytes.TrimRight(c.Bytes, " "))})
+	value := string(bytes.TrimRight(c.Bytes, " "))
+	m.add(journals.Entry{At: c.At, Value: value, Time: c.Time.UnixMicro(), Version: c.Version, Term: c.Term})
 	return encode(m.state)
 }
 

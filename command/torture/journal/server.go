@@ -8,6 +8,8 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"paxon/history/journals"
@@ -34,9 +36,13 @@ type Server struct {
 	journal journal
 	forgets bool // Sessions expire, and results are dropped.
 	closing wait.Closing
+	leading sync.WaitGroup
+	job     atomic.Pointer[job]  // Nil while the replica holds no term.
+	skew    atomic.Pointer[skew] // Nil before the first step of the clock.
 }
 
-// Open starts a process with one form of the machine. With forgets it keeps only a few sessions and results.
+// Open starts a process with one form of the machine. With forgets it keeps only a few sessions and results,
+// and its cluster begins without a FirstVersion.
 func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	s := &Server{forgets: forgets}
 	switch form {
@@ -47,10 +53,18 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	default:
 		return nil, fmt.Errorf("journal %q: expected %s or %s", form, Memory, Durable)
 	}
-	var err error
-	if s.replica, err = machine.Open(shrink(process, forgets), s.journal); err != nil {
-		return nil, errors.Join(err, s.journal.Close())
+	c := shrink(process, forgets)
+	if !process.Byzantine() {
+		c.Clock = s.now
 	}
+	var err error
+	if c.Version, err = installed(process.Dir); err != nil {
+		return nil, err
+	}
+	if s.replica, err = machine.Open(c, s.journal); err != nil {
+		return nil, errors.Join(s.blame(err), s.journal.Close())
+	}
+	s.leading.Go(func() { _ = s.replica.Lead(context.Background(), s.work) }) // It ends with the replica.
 	mux := http.NewServeMux()
 	routes := api.New(s.replica.Node())
 	mux.Handle("GET /", routes)
@@ -70,8 +84,9 @@ func shrink(process node.Config, forgets bool) machine.Config {
 	}
 	process.RetainBytes, process.Storage.SegmentBytes = 16<<10, 256<<10
 	c := machine.Config{Node: process, ImageBytes: 16 << 10, ImageRate: 8 << 20, Silence: 3 * time.Second}
+	c.FirstVersion, c.TermTimeout = OldestVersion, 300*time.Millisecond
 	if forgets {
-		c.Sessions, c.ResultBytes, c.ReplyBytes = 6, 64, 128
+		c.FirstVersion, c.Sessions, c.ResultBytes, c.ReplyBytes = 0, 6, 64, 128
 	}
 	return c
 }
@@ -84,10 +99,19 @@ func (s *Server) Close() error { return s.closing.Do(s.release) }
 
 func (s *Server) release() error {
 	err := s.replica.Close()
+	s.leading.Wait()
+	return errors.Join(s.blame(err), s.journal.Close())
+}
+
+// blame adds the violated property to the failure of a replica.
+func (s *Server) blame(err error) error {
 	if _, differs := errors.AsType[*machine.DiffersError](err); differs {
-		err = fmt.Errorf("violation of %s: %w", journals.Sameness(s.journal.content().restored), err)
+		return fmt.Errorf("violation of %s: %w", journals.Sameness(s.journal.content().restored), err)
 	}
-	return errors.Join(err, s.journal.Close())
+	if _, early := errors.AsType[*machine.TooOldError](err); early {
+		return fmt.Errorf("violation of SM7 Agreed: a version has not waited for this replica: %w", err)
+	}
+	return err
 }
 
 func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
@@ -123,9 +147,20 @@ func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte,
 			reply.Entries = m.entries
 		}
 	}
+	running := s.job.Load()
+	if running != nil {
+		reply.Job = running.Job
+	}
 	switch kind {
 	case journals.Do:
-		return s.do(ctx, command, reply)
+		return s.do(ctx, s.replica.Do, command, reply)
+	case InTerm:
+		if running == nil {
+			return errors.New("the replica holds no term")
+		}
+		return s.do(ctx, running.term.Do, command, reply)
+	case Step:
+		return s.step(ctx, command)
 	case journals.Read, Whole:
 		return s.replica.Read(ctx, see)
 	case journals.View:
@@ -141,15 +176,18 @@ func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte,
 		}
 		return err
 	}
-	return fmt.Errorf("request %.20q: expected do, read, whole, tail, view or session", kind)
+	return fmt.Errorf("request %.20q: expected do, term, step, read, whole, tail, view or session", kind)
 }
 
-// do applies a command, in a session if the reply has a ticket.
-func (s *Server) do(ctx context.Context, command []byte, reply *Reply) (err error) {
+// sender is Replica.Do or Term.Do.
+type sender func(ctx context.Context, command []byte) (machine.Result, error)
+
+// do applies a command by send, or in a session if the reply has a ticket.
+func (s *Server) do(ctx context.Context, send sender, command []byte, reply *Reply) (err error) {
 	var result machine.Result
 	var session *machine.Session
 	if reply.Ticket == "" {
-		result, err = s.replica.Do(ctx, command)
+		result, err = send(ctx, command)
 	} else if session, err = s.replica.Resume([]byte(reply.Ticket)); err == nil {
 		result, err = session.Do(ctx, command)
 		reply.Ticket = string(session.Ticket())

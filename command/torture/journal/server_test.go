@@ -22,7 +22,7 @@ func FuzzRequest(f *testing.F) {
 	s, err := Open(config, Durable, false)
 	require.NoError(f, err)
 	f.Cleanup(func() { require.NoError(f, s.Close()) })
-	for _, kind := range []string{"do", "read", "view", "whole", "session", "other"} {
+	for _, kind := range []string{"do", "read", "view", "whole", "session", "term", "step", "other"} {
 		for _, ticket := range []string{"", "x", "1-0000000000000002-1"} {
 			f.Add(kind, ticket, []byte("a  "))
 		}
@@ -31,7 +31,7 @@ func FuzzRequest(f *testing.F) {
 		var before, after Reply
 		require.NoError(t, s.answer(t.Context(), journals.Read, nil, &before))
 		err := s.answer(t.Context(), journals.Kind(kind), command, &Reply{Ticket: ticket})
-		if err == nil && kind == "do" {
+		if err == nil && (kind == "do" || kind == "term") {
 			before.State.Length++
 		}
 		require.NoError(t, s.answer(t.Context(), Whole, nil, &after))

@@ -77,6 +77,8 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("caspaxos", 1, long, "runs", draw().caspaxos()),
 		g("walk", 2, short, "walks", draw().walks()),
 		g("torture", 3, short, "histories", draw().torture(listed)),
+		g("terms", 3, short, "runs", draw().terms()),
+		g("deadlines", 1, short, "series of cuts", draw().deadlines(clone)),
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
 		g("searches", 6, long, of("tests", searched), draw().tests(clone, laws.HuntTag, searched)),
 		g("sweeps", 4, long, of("tests", swept), draw().tests(clone, sweepTags, swept)),
@@ -269,6 +271,30 @@ func (d *drawer) torture(names []string) func() (job, bool) {
 		if d.IntN(3) == 0 {
 			return job{args: append(args, "--machine"), units: 2}, true
 		}
+		return job{args: args, units: 1}, true
+	}
+}
+
+// terms checks terms, versions and the agreed time. Every second job has real processes.
+func (d *drawer) terms() func() (job, bool) {
+	const faults = "kill,stop,partition,members,upgrade,clock"
+	next, jobs := d.variants([]string{catalog.Default, catalog.Default, "paxos", "fall+summer"}), 0
+	return func() (job, bool) {
+		v, n := next()
+		if jobs++; jobs%2 == 0 {
+			j := d.sim(200, "--variant %s --processes %d --part machine --terms", v.Name, n)
+			return d.deployed(j), true
+		}
+		const command = "paxon torture --machine --variant %s --processes %d --faults %s --seed %d --dir ."
+		return job{args: commandf(command, v.Name, n, faults, d.seeds(1)), units: 2}, true
+	}
+}
+
+// deadlines cuts real processes of the store off, and checks that no late change overwrites a later one.
+func (d *drawer) deadlines(clone string) func() (job, bool) {
+	return func() (job, bool) {
+		const flags = "-tags long -count=1 ./command/torture -run ^TestTheStoreIsTimely$ -seed %d -cuts 40"
+		args := append([]string{"go", "test", "-C", clone}, commandf(flags, d.seeds(1))...)
 		return job{args: args, units: 1}, true
 	}
 }
