@@ -78,6 +78,6 @@ func MachineFallen() []Fallen {
 		fallen(staged("image-forgets-promises", "promise", memory, 0), sim.WriteCommit, 15),
 		fallen(staged("term-checked-by-sender", "term", durable, 0), rig.Fenced, 2),
 		fallen(staged("image-forgets-time", "upgrade", memory, 0), rig.Imaged, 3),
-		fallen(early, rig.Agreed, 1),
+		fallen(early, rig.Agreed, 3),
 	}
 }

@@ -15,7 +15,7 @@ func Properties() []string {
 		sim.ConsensusValidity, sim.ConsensusAgreement, sim.ConsensusTermination, sim.RoundOnce,
 		sim.Termination, sim.Validity, sim.TotalOrder, sim.ClientOrder, explore.NoPanic, surveytest.Latest,
 		sim.StableOrder, sim.OneSet, sim.ByzantineValidity, sim.ByzantineAgreement, sim.Innocence,
-		rig.Same, rig.Once, rig.Imaged, rig.Alone, rig.Detection, explore.CatchingUp,
+		rig.Same, rig.Once, rig.Imaged, rig.Alone, rig.Fenced, rig.Agreed, rig.Detection, explore.CatchingUp,
 	}, CASPaxosProperties()...)
 }
 
