@@ -114,6 +114,9 @@ type Hooks struct {
 	// read and for a write, itself included. Nil is for a majority. It is not in Config, which has numbers
 	// alone, so that options can be compared.
 	Enough process.Quorums
+	// Prepared reports whether this process has finished phase 1 for all undecided instances. A leader then
+	// stays while a write quorum hears it, until a fit process takes over. Nil is for never.
+	Prepared func() bool
 
 	// Cost is how unsuitable a process is as a leader, such as its distance. It decides between the fit
 	// processes that have recovered least often: the one of least cost is trusted. If costs are equal, the

@@ -46,6 +46,8 @@
 //   - A process that lags behind one that it is in touch with is not fit either (fit.go). In the figure, a
 //     process that was cut off leads as soon as it is back, because it has the lowest epoch. All broadcasts
 //     then wait until it has caught up.
+//   - With flexible quorums, a leader that has finished phase 1 needs only a write quorum to go on. It stays
+//     although it is not fit, until a fit process takes over (incumbent.go).
 //   - A time-out grows only if the suspected process turns out not to have crashed, and up to a bound.
 //   - Heartbeats may wait behind long packets. So their bytes prolong the time-out, up to a bound.
 //   - With Config.OrderlyStart, a process waits at its start for the process that ranks first. Otherwise

@@ -17,19 +17,26 @@ import (
 //     lacks.
 func (d *Detector) Fit() bool {
 	r := d.roster()
-	heardBy := append(make([]process.ID, 0, len(r.Voters)), d.net.Self())
-	for _, o := range d.others {
-		if o != nil && o.onList && o.hearsMe {
-			if d.lags(o) {
-				return false
-			}
-			if slices.Contains(r.Voters, o.id) {
-				heardBy = append(heardBy, o.id)
-			}
-		}
+	if slices.ContainsFunc(d.others, func(o *other) bool { return o.inTouch() && d.lags(o) }) {
+		return false
 	}
+	heardBy := d.heardBy(r, (*other).inTouch)
 	return r.Leads && d.healthy &&
 		(d.leadsAlone() || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
+}
+
+// inTouch reports whether another process hears this one, and is heard by it. It is false for nil.
+func (o *other) inTouch() bool { return o != nil && o.onList && o.hearsMe }
+
+// heardBy is this process, and the voters that are in touch with it and count.
+func (d *Detector) heardBy(r Roster, counts func(o *other) bool) []process.ID {
+	some := append(make([]process.ID, 0, len(r.Voters)), d.net.Self())
+	for _, o := range d.others {
+		if o.inTouch() && counts(o) && slices.Contains(r.Voters, o.id) {
+			some = append(some, o.id)
+		}
+	}
+	return some
 }
 
 // leadsAlone reports whether a process is fit although it is in touch with nobody.
@@ -91,7 +98,10 @@ func (d *Detector) hindered(voters, heardBy []process.ID) bool {
 // compare finds out from a heartbeat whether its sender is fit, and whether it hears this process.
 func (d *Detector) compare(o *other, h Heartbeat, early bool) {
 	heardMe := o.hearsMe
-	o.fit, o.trusts = h.Fit, h.Trusts
+	o.fit, o.trusts, o.stays = h.Fit, h.Trusts, h.Extra(stays) != nil
+	if !early {
+		o.beats = min(o.beats+1, confirmingBeats)
+	}
 	o.hearsMe = slices.Contains(h.Hears, d.net.Self())
 	d.countUnheard(o, early)
 	if (!o.met || o.hearsMe && !heardMe) && d.hooks.Met != nil {

@@ -89,6 +89,9 @@ type Parts struct {
 	// Ballot is a round of this process that Log.Round returns wherever it can, so that instances share
 	// their phase 1. With nil, each instance counts its rounds from 1.
 	Ballot func() register.Round
+	// Prepared reports whether the Ballot has finished its phase 1 for all instances from one on, and has not
+	// lost to a higher round. Ω then keeps a leader that has only a write quorum. Nil is for never.
+	Prepared func(from register.Instance) bool
 	// Preorder makes messages stable ahead of their delivery (with_preorder.go). It may be nil.
 	Preorder Preorder
 	// Upstream is the process that hands this one the WRITEs of another leader. A catch-up prefers it as its

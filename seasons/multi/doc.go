@@ -1,7 +1,7 @@
 // Package multi is Multi-Paxos: a leader runs phase 1 once, for all instances from one on. It then writes
 // each instance at once, always in the same round, its ballot.
 //
-//	Implements   consensus.Array, and tob.Parts.Ballot
+//	Implements   consensus.Array, tob.Parts.Ballot and tob.Parts.Prepared
 //	Uses         consensus.Array, register.Array, register.Suffix
 //
 // # The protocol
@@ -13,7 +13,8 @@
 //	                      promise := (min(l, promise.from), k); fsync; ack with the first unused instance
 //	on READ, WRITE in l   if l ≥ promise.from: refuse rounds below promise.round
 //
-// Unlike Fall, it does not need write quorums that meet each other.
+// Unlike Fall, it does not need write quorums that meet each other. And after its READALL, a leader needs
+// only a write quorum. So with package quorums, Ω keeps a leader that has lost its read quorum.
 //
 // # Properties
 //

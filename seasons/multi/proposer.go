@@ -22,6 +22,11 @@ type proposal = ballots.Proposal[struct{}]
 // nextRound is tob.Parts.Ballot.
 func (p *proposer) nextRound() register.Round { return p.Next(p.ballot, p.lostTo) }
 
+// prepared is tob.Parts.Prepared.
+func (p *proposer) prepared(from register.Instance) bool {
+	return !p.reading && p.nextRound() == p.ballot && from >= p.Suffix.Unused() && p.Suffix.Asks(from)
+}
+
 // Propose leaves the read out if the READALL of the same round has found the instance empty.
 func (p *proposer) Propose(o proposal) {
 	l := o.Instance

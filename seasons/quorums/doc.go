@@ -10,6 +10,7 @@
 // The system is part of the variant's name. So a directory rejects another system, and so does a peer. A
 // reader with new sizes could miss a value that was chosen with the old ones (trap Q21, docs/traps.md).
 //
-// A leader needs a read quorum and a write quorum of correct processes (trap Q22). With 4:2 of five, one
-// process may fail, where majorities allow two.
+// A new leader needs a read quorum and a write quorum of correct processes (trap Q22). With 4:2 of five, any
+// one process may fail, where majorities allow two. With package multi, a leader that has finished phase 1
+// goes on with a write quorum alone.
 package quorums

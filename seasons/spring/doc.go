@@ -8,7 +8,9 @@
 //
 // Without Spring, each process follows the leader that its own failure detector Ω names. With Spring, the
 // leader is the process that a majority of all detectors name. While no majority agrees there is no leader.
-// With seasons.Variant.Enough, the processes that agree must be enough for a read and for a write.
+// With seasons.Variant.Enough, the processes that agree must be enough for a read and for a write. The
+// exception is a leader that Ω keeps without a read quorum (omega.Incumbency). It needs no further votes,
+// because it begins no phase 1 while it leads, and a restart ends its term.
 //
 // An unstable process has heard little after each restart, so its detector may name the process itself. It
 // would then propose in ever higher rounds, and abort the proposals of the real leader. With Spring no

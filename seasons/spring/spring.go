@@ -135,5 +135,8 @@ func (e following) named() (process.ID, bool) {
 	if e.list == nil || enough == nil && slices.Equal(members, e.host.Net.All()) {
 		return election{e.omega, process.Majority(len(members))}.Leader()
 	}
+	if o, tells := e.list.(omega.Incumbency); tells && o.TrustsIncumbent() {
+		return e.omega.Trusted()
+	}
 	return quorate{e.omega, e.list, members, enough}.Leader()
 }
