@@ -20,7 +20,8 @@ const simHelp = `Run a variant on simulated processes, in virtual time, and chec
 of its parts at every step. The seed determines everything in a run: faults,
 broadcasts, and the timing of links, disks and clocks. The same seed gives the
 same run. After --duration the faults end. All messages must then be delivered
-everywhere within a bound of virtual time.
+everywhere within 5 seconds of virtual time. A variant with parts of your own
+gets a minute, and the verdict says if it has needed more than 5 seconds.
 
 Each run has some of the allowed kinds of fault:
 

@@ -17,7 +17,7 @@
 //	R1                  a round belongs to one proposal for ever
 //
 // TO1, TO2, MC4 and OM1 say "eventually": they must hold within Config.Bound of virtual time after the faults
-// have healed.
+// have healed. Result.Late tells of a run that has needed more than Timely.
 //
 // Every second run has failover, as real processes do by default: see Config.FailsOver. Its processes may
 // differ in their settings. Only such a run has Upsets: hints, of which false ones go on after the faults

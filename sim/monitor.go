@@ -166,12 +166,8 @@ func (m *Monitor) demandLeader(fail failure) {
 	}
 	var elected []string
 	for _, h := range m.world.hosts {
-		if p, up := h.actor.(*seasons.Process); up && m.counts(h.id) {
-			leader := "none"
-			if q, ok := p.Leader(); ok {
-				leader = q.String()
-			}
-			elected = append(elected, fmt.Sprintf("%v elects %s", h.id, leader))
+		if _, up := h.actor.(*seasons.Process); up && m.counts(h.id) {
+			elected = append(elected, fmt.Sprintf("%v elects %s", h.id, orNone(h.elects())))
 		}
 	}
 	fail(EventualLeadership, "the processes that are up have no common leader that is up: %s",

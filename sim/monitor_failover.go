@@ -89,6 +89,7 @@ func (m *Monitor) watchHeartbeats(v seasons.Variant) seasons.Variant {
 	v.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
+		m.world.Host(net.Self()).output.suspects = h.Suspects
 		if c.Failover != omega.ByTimeout {
 			net = &heartbeats{Net: net, monitor: m, interval: c.Interval, to: make([]beats, len(m.world.all))}
 		}

@@ -32,6 +32,7 @@ type plan struct {
 	judged  []string        // Those that the seasons' own judges check.
 	// preordered says that TO6 applies.
 	preordered bool
+	strict     bool // As Variant.StrictChecks.
 
 	// Marks, beside those that depend on the fields above.
 	permission bool     // Rounds of number 0 occur.
@@ -51,7 +52,7 @@ func planFor(v seasons.Variant) *plan {
 		byNumber: v.Enough == nil && v.Roles == nil, progresses: v.Progresses, fits: v.Fits,
 		trust: honest{}, medium: copies{}, membership: plainMembers{}, stride: v.Stride,
 		failsOver: v.Liars == nil,
-		quorums:   v.Enough, judged: v.Properties, preordered: v.Preordered,
+		quorums:   v.Enough, judged: v.Properties, preordered: v.Preordered, strict: v.StrictChecks(),
 		permission: v.Permission, rareNames: v.Rare, fixed: v.Fixed, oddQuorums: v.Quorums != nil,
 		ownParts: len(v.Own) > 0, undeposed: v.Disks || v.Roles.Assisted() || v.Quorums != nil,
 	}

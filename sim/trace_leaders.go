@@ -10,6 +10,8 @@ import (
 type electionOutput struct {
 	of     *seasons.Process // It is nil unless a Monitor has built the process.
 	traced process.ID       // The leader that the trace has named last, 0 for none.
+
+	suspects func(p process.ID) bool // Its seasons.Host.Suspects.
 }
 
 // traceLeader writes an event "leader" if the output of the process's election has changed.

@@ -29,6 +29,6 @@ func TestConformance(t *testing.T) {
 	t.Run("broadcast", func(t *testing.T) {
 		a := tobtest.Assumed(v, 4)
 		a.Layers = []string{conformance.Script} // TestRuns has the random runs.
-		tobtest.Run(t, func() seasons.Variant { return v }, a)
+		tobtest.Run(t, v.WithStrictChecks, a)
 	})
 }

@@ -28,7 +28,7 @@ func TestConformance(t *testing.T) {
 				conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
 				conformance.Hygiene,
 			}
-			tobtest.Run(t, func() seasons.Variant { return v }, a)
+			tobtest.Run(t, v.WithStrictChecks, a)
 		})
 	}
 }

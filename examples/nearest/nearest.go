@@ -32,8 +32,8 @@ func Season() seasons.Season {
 	}
 }
 
-// rounds is how many round trips are measured, one after the other. Each new cost may move the leader, and
-// sim.Throughput allows that only at the start.
+// rounds is how many round trips are measured, one after the other. Each new cost may move the leader, so
+// the measuring ends soon after the start.
 const rounds = 16
 
 // probe is a question, or the answer to it.

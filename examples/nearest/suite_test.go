@@ -49,6 +49,6 @@ func TestConformance(t *testing.T) {
 	})
 	t.Run("broadcast", func(t *testing.T) {
 		v := compose(t, fall.Season())
-		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
+		tobtest.Run(t, v.WithStrictChecks, tobtest.Assumed(v, 3))
 	})
 }

@@ -17,5 +17,5 @@ import (
 func TestConformance(t *testing.T) {
 	v, err := seasons.Compose(Season(3, 1, 2), fall.Season(), spring.Season())
 	require.NoError(t, err)
-	tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
+	tobtest.Run(t, v.WithStrictChecks, tobtest.Assumed(v, 3))
 }

@@ -8,7 +8,6 @@ import (
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
 	"paxon/register/registertest"
-	"paxon/seasons"
 	"paxon/tob/tobtest"
 )
 
@@ -26,6 +25,6 @@ func TestConformance(t *testing.T) {
 			conformance.Script, conformance.Exhaustive, conformance.Persistence, conformance.Seeds,
 			conformance.Hygiene,
 		}
-		tobtest.Run(t, func() seasons.Variant { return v }, a)
+		tobtest.Run(t, v.WithStrictChecks, a)
 	})
 }

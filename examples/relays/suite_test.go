@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"paxon/conformance"
-	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/tob/tobtest"
 )
@@ -16,5 +15,5 @@ func TestConformance(t *testing.T) {
 	v := compose(t, fall.Season())
 	a := tobtest.Assumed(v, 3)
 	a.Layers = []string{conformance.Script}
-	tobtest.Run(t, func() seasons.Variant { return v }, a)
+	tobtest.Run(t, v.WithStrictChecks, a)
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"paxon/register/registertest"
-	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/tob/tobtest"
 )
@@ -20,6 +19,6 @@ func TestConformance(t *testing.T) {
 		registertest.Run(t, registertest.Of(v), a)
 	})
 	t.Run("broadcast", func(t *testing.T) {
-		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 4))
+		tobtest.Run(t, v.WithStrictChecks, tobtest.Assumed(v, 4))
 	})
 }

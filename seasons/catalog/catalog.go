@@ -123,7 +123,16 @@ func (c *Catalog) ByName(name string) (seasons.Variant, error) {
 	if err != nil {
 		return seasons.Variant{}, err
 	}
-	return seasons.Compose(chosen...)
+	return c.combine(chosen)
+}
+
+// combine is seasons.Compose. A composition of built-in seasons gets the strict checks.
+func (c *Catalog) combine(chosen []seasons.Season) (seasons.Variant, error) {
+	v, err := seasons.Compose(chosen...)
+	if err != nil || slices.ContainsFunc(chosen, func(s seasons.Season) bool { return c.owns(s.Name) }) {
+		return v, err
+	}
+	return v.WithStrictChecks(), nil
 }
 
 // chosen finds the seasons in the name of a composition.

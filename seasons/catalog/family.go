@@ -122,7 +122,7 @@ func (c *Catalog) Family() []Entry {
 				continue
 			}
 			chosen, err := c.chosen(name)
-			e, ok := compose(chosen)
+			e, ok := c.compose(chosen)
 			if err != nil || !ok {
 				panic("catalog: " + name + " is listed, and is no composition")
 			}

@@ -37,7 +37,7 @@ const mostCombined = 6
 // there are more than six seasons of your own, each composition has at most one of them. ByName takes the
 // other combinations as well.
 func (c *Catalog) Variants() []Entry {
-	plain, _ := compose(nil)
+	plain, _ := c.compose(nil)
 	entries := []Entry{{seasons.CrashStop(), []string{
 		"that a majority does not crash, and that a process which crashed never runs again",
 	}}, plain}
@@ -50,7 +50,7 @@ func (c *Catalog) Variants() []Entry {
 	for queue := []set{{}}; len(queue) > 0; queue = queue[1:] {
 		for i := queue[0].from; i < len(all); i++ {
 			chosen := append(slices.Clip(queue[0].chosen), all[i])
-			e, ok := compose(chosen)
+			e, ok := c.compose(chosen)
 			if !ok {
 				continue
 			}
@@ -64,7 +64,7 @@ func (c *Catalog) Variants() []Entry {
 }
 
 // compose makes an entry of seasons, unless they contradict each other or one drops a part.
-func compose(chosen []seasons.Season) (Entry, bool) {
+func (c *Catalog) compose(chosen []seasons.Season) (Entry, bool) {
 	register := "a majority of correct processes, and stable storage that survives crashes"
 	var assumes []string
 	for _, s := range chosen {
@@ -74,6 +74,6 @@ func compose(chosen []seasons.Season) (Entry, bool) {
 			assumes = append(assumes, s.Assumes)
 		}
 	}
-	v, err := seasons.Compose(chosen...)
+	v, err := c.combine(chosen)
 	return Entry{v, append([]string{register}, assumes...)}, err == nil && v.Dropped() == nil
 }

@@ -28,7 +28,7 @@ func points() []point {
 
 // crashes crashes each process at each of its operations on the disk, which is stable storage, or only
 // the history if there is none. It ends with the first failure.
-func crashes(c sim.Config, by By, a conformance.Assumptions, report *conformance.Report) {
+func crashes(c setting, by By, a conformance.Assumptions, report *conformance.Report) {
 	if a.Crashes == 0 || !a.Recovers && a.Processes < 3 {
 		return
 	}
@@ -53,7 +53,7 @@ func crashes(c sim.Config, by By, a conformance.Assumptions, report *conformance
 
 // crash is one run. If the process does fewer operations than number in it, reached is false.
 func crash(
-	c sim.Config, by By, p process.ID, at point, number int,
+	c setting, by By, p process.ID, at point, number int,
 ) (f *conformance.Failure, reached bool) {
 	s := newStage(c, by)
 	s.lost = at.lost

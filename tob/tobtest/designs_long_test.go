@@ -3,6 +3,7 @@
 package tobtest_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/process"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/spring"
@@ -133,8 +135,72 @@ func TestTimersExcuseNoPartThatDeliversNothing(t *testing.T) {
 	}
 }
 
+// Each of these designs is correct, and needs more than tobtest.Bound in some runs.
+func TestLongTimesPassAndAreNoted(t *testing.T) {
+	slowLinks := seasons.Paxos()
+	slowLinks.Retransmit = func(h seasons.Host, c retransmit.Config) retransmit.Module {
+		c.Interval, c.MaxInterval = 6*time.Second, 6*time.Second
+		return retransmit.New(h.Net, h.Clock, h.Incarnation, c)
+	}
+	for _, d := range sweep.Sample([]struct {
+		name string
+		v    seasons.Variant
+	}{
+		{"retransmission after 6 s", slowLinks},
+		{"a lease of 15 s", fallWith(t, leasing(15*time.Second))},
+		{"a heartbeat each second", withOmega(func(_ *seasons.Host, c *omega.Config) {
+			c.Interval, c.Timeout = time.Second, 6*time.Second
+			c.Increase, c.MaxTimeout = time.Second, 20*time.Second
+		})},
+		{"a time-out of 8 s", withOmega(func(_ *seasons.Host, c *omega.Config) {
+			c.Timeout, c.MaxTimeout = 8*time.Second, 8*time.Second
+		})},
+	}, 2) {
+		v := d.v
+		t.Run(d.name, func(t *testing.T) {
+			t.Parallel()
+			var notes []string
+			a := tobtest.Assumed(v, 3)
+			a.Seeds, a.Noted = sweep.Size(20, 200), func(note string) { notes = append(notes, note) }
+			a.Layers = []string{conformance.Script, conformance.Seeds, tobtest.Long}
+			require.NoError(t, tobtest.Check(func() seasons.Variant { return v }, a))
+			require.Len(t, notes, 1)
+			require.Contains(t, notes[0], "late: ")
+			t.Log(notes[0])
+		})
+	}
+}
+
+// lenient is the same variant without the strict checks.
+func lenient(v seasons.Variant) seasons.Variant {
+	elect := v.Leader
+	v.Leader = func(h seasons.Host, o omega.Part) leader.Leader { return elect(h, o) }
+	return v
+}
+
+// The planted bugs have the strict checks. One who repeats such a bug in a part of their own has not.
+func TestOvertimeExcusesNoPlantedBug(t *testing.T) {
+	liveness := []string{
+		sim.Termination, sim.Agreement, sim.EventualLeadership, sim.Quiet, sim.Throughput, sim.Economy,
+		sim.HealthyQuorum, sim.ByzantineTermination,
+	}
+	planted := slices.DeleteFunc(flawed.All(), func(flaw flawed.Composition) bool {
+		return flaw.Seeds == 0 || !slices.ContainsFunc(liveness, flaw.Breaks)
+	})
+	for _, flaw := range sweep.Sample(planted, 4) {
+		t.Run(flaw.Name, func(t *testing.T) {
+			c, killed := flaw.Config(), false
+			c.Variant, c.Bound = lenient(c.Variant), sim.Overtime
+			for seed := uint64(0); seed < flaw.Seeds && !killed; seed++ {
+				killed = flaw.Kills(sim.Run(c, seed, nil))
+			}
+			require.True(t, killed)
+		})
+	}
+}
+
 func TestALongLeaseIsToldToBeShorter(t *testing.T) {
-	v := fallWith(t, leasing(15*time.Second))
+	v := fallWith(t, leasing(2*sim.Overtime))
 	require.ErrorContains(t, checkLayer(v, tobtest.Long), "a lease or a time-out must be shorter")
 }
 

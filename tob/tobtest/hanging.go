@@ -30,7 +30,7 @@ type hanging struct {
 }
 
 // hangs does these runs for the Puts of each process. It ends with the first failure.
-func hangs(c sim.Config, by By, a conformance.Assumptions, report *conformance.Report) {
+func hangs(c setting, by By, a conformance.Assumptions, report *conformance.Report) {
 	v := c.Variant
 	stores := v.Storage == seasons.Stable && len(v.Records()) > len(seasons.Records())
 	if a.Crashes == 0 || !v.Recovers || !stores {
@@ -58,7 +58,7 @@ func (h hanging) String() string {
 }
 
 // run is the run. If the process does fewer Puts than its number, reached is false.
-func (h hanging) run(c sim.Config, by By) (f *conformance.Failure, reached bool) {
+func (h hanging) run(c setting, by By) (f *conformance.Failure, reached bool) {
 	s := newStage(c, by)
 	s.lost = true
 	var seen sim.Entry

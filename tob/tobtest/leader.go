@@ -43,7 +43,7 @@ func (s *stage) electors(of process.ID) (all []process.ID) {
 const electedBy = 60 * time.Millisecond
 
 // firstLeader finds that leader by a run of its own. So a script can aim at it before it is elected.
-func firstLeader(c sim.Config, by By) process.ID {
+func firstLeader(c setting, by By) process.ID {
 	leader := firstProposer(c.Variant)
 	_, _ = sim.Guard(func() { // The scripts repeat this run, and report a panic.
 		s := newStage(c, by)

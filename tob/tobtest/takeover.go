@@ -9,7 +9,6 @@ import (
 	"paxon/internal/tooling/suite"
 	"paxon/leader"
 	"paxon/process"
-	"paxon/sim"
 )
 
 const (
@@ -42,7 +41,7 @@ type takeover struct {
 
 // takeovers does these runs. It ends with the first failure. They are for variants that decide by themselves:
 // for all others, the suites of registers and of consensus have runs with two quorums.
-func takeovers(c sim.Config, by By, a conformance.Assumptions, report *conformance.Report) {
+func takeovers(c setting, by By, a conformance.Assumptions, report *conformance.Report) {
 	if a.Processes < 3 || !a.Loss || a.Crashes == 0 {
 		return
 	}
@@ -64,7 +63,7 @@ func (t takeover) String() string {
 
 // run is the run. If the rival gets fewer answers, or the assumptions forbid the ending, reached is false.
 func (t takeover) run(
-	c sim.Config, by By, a conformance.Assumptions,
+	c setting, by By, a conformance.Assumptions,
 ) (f *conformance.Failure, reached bool) {
 	s := newStage(c, by)
 	s.lost, s.leading = true, map[process.ID]bool{}

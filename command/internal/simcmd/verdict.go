@@ -2,6 +2,7 @@ package simcmd
 
 import (
 	"fmt"
+	"time"
 
 	"paxon/command/internal/cli"
 	"paxon/sim"
@@ -10,9 +11,10 @@ import (
 // verdict describes the runs of some kinds, of which all has those that have begun.
 func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 	var runs uint64
+	var late time.Duration
 	var fallen []hunted
 	for _, h := range all {
-		runs += h.Runs
+		runs, late = runs+h.Runs, max(late, h.Late)
 		if h.violation != nil {
 			fallen = append(fallen, h)
 		}
@@ -22,6 +24,10 @@ func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 		Done:    fmt.Sprintf("%d of %.0f runs", runs, float64(o.Seeds)*float64(kinds)),
 	}
 	v.Success += o.idleness(all)
+	if late > 0 {
+		v.Success += fmt.Sprintf("; the slowest ended %.1fs after its faults, where %v are usual",
+			late.Seconds(), sim.Timely)
+	}
 	if len(fallen) > 0 {
 		first := fallen[0].violation
 		v.Failure = fmt.Sprintf("%s breaks in seed %d of %s",

@@ -4,12 +4,21 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/simulate"
 	"paxon/sim"
 )
+
+func TestTheVerdictNamesLateness(t *testing.T) {
+	all := []hunted{{Runs: 7}, {}}
+	require.NotContains(t, (&Options{}).verdict(all, 2).Success, "slowest")
+	all[1].Add(simulate.Result{Late: 8250 * time.Millisecond})
+	all[1].Add(simulate.Result{})
+	require.Contains(t, (&Options{}).verdict(all, 2).Success, "the slowest ended 8.2s after its faults")
+}
 
 func TestAnInterruptionIsNoPassAndHidesNoFailure(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())

@@ -3,6 +3,7 @@ package simulate
 import (
 	"hash/fnv"
 	"sync"
+	"time"
 
 	"paxon/caspaxos/caspaxostest"
 	"paxon/conformance"
@@ -49,8 +50,9 @@ type Result struct {
 	Lies      sim.LieMarks
 	Memory    sim.MemoryMarks
 	Failover  sim.FailoverMarks
-	Checked   string // As in sim.Result.
-	Sent      string // Likewise. It is empty for CASPaxos.
+	Checked   string        // As in sim.Result.
+	Sent      string        // Likewise. It is empty for CASPaxos.
+	Late      time.Duration // Likewise.
 }
 
 // Broadcast is runs of total order broadcast.
@@ -83,7 +85,7 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
 			Edits: r.Edits, Lies: r.Lies, Memory: r.Memory, Failover: r.Failover, Checked: r.Checked,
-			Sent: r.Sent,
+			Sent: r.Sent, Late: r.Late,
 		}
 	}
 	return Kind{

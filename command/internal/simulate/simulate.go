@@ -44,6 +44,7 @@ type Report struct {
 	Time      time.Duration // Of the wall clock.
 	Checked   string        // The properties that any run has checked, as in sim.Result.
 	Sent      string        // The types of message that any run has sent, likewise.
+	Late      time.Duration // Of the latest run, likewise.
 	// Unfinished lists the seeds of the runs that Run has given up waiting for, in ascending order.
 	Unfinished []uint64
 }
@@ -51,6 +52,7 @@ type Report struct {
 // Add adds the result of a run.
 func (r *Report) Add(o Result) {
 	r.Runs++
+	r.Late = max(r.Late, o.Late)
 	r.Steps += o.Steps
 	r.Received += o.Received
 	r.Batches += o.Batches

@@ -24,7 +24,7 @@ type Part struct {
 
 // Check runs the suite on the composition.
 func (p Part) Check(a conformance.Assumptions) error {
-	f := func() seasons.Variant { return p.Variant }
+	f := p.Variant.WithStrictChecks
 	if p.By == nil {
 		return tobtest.Check(f, a)
 	}

@@ -56,7 +56,7 @@ func All() []Composition {
 		ofHost())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
-		all[i].Variant = all[i].Variant.WithAnyQuorums()
+		all[i].Variant = all[i].Variant.WithAnyQuorums().WithStrictChecks()
 		if all[i].Processes == 0 {
 			all[i].Processes = 3
 		}
