@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"paxon/internal/wait"
-	"paxon/process"
 )
 
 // done takes messages back. It is called on any goroutine.
@@ -14,19 +13,16 @@ func (l *load) done(messages []*Message, err error) {
 	l.mu.Lock()
 	now := time.Since(l.begun) // Under the lock, so that no answer is before the begin or an earlier answer.
 	l.note(err)
-	if l.phase == measuring {
-		l.counted += int64(len(messages))
-	}
 	for i := 0; i < len(messages); {
-		first, from := i, messages[i].from
-		for i < len(messages) && messages[i].from == from {
+		first, from, read := i, messages[i].from, messages[i].read
+		for i < len(messages) && messages[i].from == from && messages[i].read == read {
 			i++ // Many were submitted together.
 		}
 		if l.mine(from) {
-			l.note(RecordAll(l.latency, now-from, i-first))
+			l.note(l.record(kindOf(read), now-from, i-first))
 		}
 		if l.phase == measuring {
-			l.note(l.timeline.add(now-l.from, now-from, i-first))
+			l.note(l.answer(now-l.from, now-from, i-first))
 		}
 	}
 	l.answered += uint64(len(messages))
@@ -40,6 +36,17 @@ func (l *load) done(messages []*Message, err error) {
 	if woken {
 		l.signal()
 	}
+}
+
+// stabilized takes the payload of a message of this load that has become stable at its process.
+func (l *load) stabilized(payload []byte) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	number := numberIn(payload[l.source.setting.numberAt():])
+	if from, waits := l.unstable[number]; waits && l.mine(from) {
+		l.note(l.record(Stable, time.Since(l.begun)-from, 1))
+	}
+	delete(l.unstable, number)
 }
 
 // mine reports whether a latency belongs to the measurement. In a closed loop the message must have been in
@@ -70,7 +77,7 @@ func (l *load) recordUnanswered() error {
 		if idle[m] || !l.mine(m.from) {
 			continue
 		}
-		if err := Record(l.latency, l.to-m.from); err != nil {
+		if err := l.record(kindOf(m.read), l.to-m.from, 1); err != nil {
 			return err
 		}
 	}
@@ -134,7 +141,8 @@ func (l *load) cut() Window {
 
 // end ends the measurement, once a message was both submitted and answered in it (B2). Earlier messages may
 // have had all their packets and fsyncs before it began. An aligned load waits for one more burst, so a stall
-// at the end counts in full.
+// at the end counts in full. A load with a share of its own may have no message for a long time, and does
+// not wait.
 func (l *load) end(ctx context.Context) error {
 	if l.aligned {
 		if err := l.awaitBurst(ctx); err != nil {
@@ -144,7 +152,7 @@ func (l *load) end(ctx context.Context) error {
 	return Until(ctx, "an answer", func() (bool, error) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		if l.err != nil || l.answered <= l.earlier {
+		if l.err != nil || l.answered <= l.earlier && l.source.shares == nil {
 			return false, l.err
 		}
 		l.to, l.phase = l.edge(), measured
@@ -152,39 +160,24 @@ func (l *load) end(ctx context.Context) error {
 	})
 }
 
-// loadResult is what a load measured.
-type loadResult struct {
-	At       process.ID    `json:"at"`
-	Given    uint64        `json:"given"` // With those before and after the measurement.
-	Counted  int64         `json:"counted"`
-	Elapsed  time.Duration `json:"elapsed"`
-	Late     int64         `json:"late"`
-	Latency  [][2]int64    `json:"latency"` // See PackHistogram.
-	Lateness [][2]int64    `json:"lateness,omitempty"`
-	Slices   []slice       `json:"slices,omitempty"`
-	Counts   []int64       `json:"counts,omitempty"` // Instead of Slices.
-	Gap      Gap           `json:"gap"`
-}
-
 // result is what was measured, once run has returned or the client has given up.
 func (l *load) result() (loadResult, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	r := loadResult{At: l.id, Given: l.given, Counted: l.counted, Elapsed: l.to - l.from}
 	if err := l.recordUnanswered(); err != nil {
-		return r, err
+		return loadResult{}, err
 	}
-	if l.pace != nil {
-		for ; l.pace.next < l.to; l.pace.advance() {
-			r.Late++
-			if err := Record(l.latency, l.to-l.pace.next); err != nil {
-				return r, err
-			}
+	var late int64
+	for ; l.pace != nil && l.pace.next < l.to; l.source.advance() {
+		if l.source.next.Skip {
+			continue
 		}
-		r.Lateness = PackHistogram(l.lateness)
+		late++
+		if err := l.record(kindOf(l.source.next.Read), l.to-l.pace.next, 1); err != nil {
+			return loadResult{}, err
+		}
 	}
-	r.Latency = PackHistogram(l.latency)
-	r.Slices, r.Gap = l.timeline.finish(l.to - l.from)
-	r.Counts = l.timeline.counts
+	r := l.finish(l.source.self, l.to-l.from)
+	r.Given, r.Late, r.Lateness = l.given-l.source.reads, late, packed(l.lateness)
 	return r, nil
 }

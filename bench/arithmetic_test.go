@@ -16,7 +16,7 @@ func TestAStallAtTheEndIsMeasured(t *testing.T) {
 	for name, comesBack := range map[string]bool{"an answer after the end": true, "no answer": false} {
 		t.Run(name, func(t *testing.T) {
 			f := newFakeMember()
-			l := newLoad(f, 1, Setting{Size: 16, Outstanding: 2}, 0, 1, 1)
+			l := loneLoad(f, 1, Setting{Size: 16, Outstanding: 2})
 			l.begin(0)
 			l.submit(l.room, time.Since(l.begun))
 			l.room = nil

@@ -50,9 +50,10 @@ func (s Setting) benchmark(cores int) string {
 	if s.TLS {
 		who += "/tls=on"
 	}
+	at := strings.NewReplacer(" ", "_", thenAt, ">").Replace(string(s.At)) // These would split the name.
 	return fmt.Sprintf("BenchmarkBroadcast/processes=%d/variant=%s/fsync=%s/inprocess=%s/window=%d/"+
 		"batch=%d/at=%s/size=%d/%s-%d", s.Processes, who, onOff(s.Fsync), onOff(s.InProcess),
-		s.Window, s.Batch, s.At, s.Size, s.Load(), cores)
+		s.Window, s.Batch, at, s.Size, s.Load()+s.Mix.words("/"), cores)
 }
 
 // values returns the figures of a line, each after a tab and with its unit. Only a metered system has fsyncs

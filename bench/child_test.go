@@ -36,7 +36,7 @@ func serveOne(t *testing.T, of *catalog.Catalog) *served {
 		setting: Setting{Processes: 1, Size: 16, Outstanding: 4}, ended: make(chan error, 1),
 	}
 	go func() {
-		err := serve(requests, replies, of, nil)
+		err := serve(requests, replies, Config{Catalog: of}, nil)
 		_ = replies.Close()
 		s.ended <- err
 	}()

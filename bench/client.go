@@ -22,6 +22,8 @@ type client struct {
 	manner
 	gates []string // By ID − 1.
 	size  int
+	// numberAt is Setting.numberAt.
+	numberAt int
 
 	ctx    context.Context
 	stop   context.CancelFunc
@@ -38,7 +40,7 @@ type client struct {
 
 // newClient connects to a member.
 func newClient(ctx context.Context, gates []string, to process.ID, s Setting, m manner) (*client, error) {
-	c := &client{manner: m, gates: gates, size: s.Size, to: to}
+	c := &client{manner: m, gates: gates, size: s.Size, numberAt: s.numberAt(), to: to}
 	c.inFlight = make([]*Message, s.mostOutstanding())
 	for i := range c.inFlight {
 		c.numbers = append(c.numbers, uint32(len(c.inFlight)-1-i))

@@ -73,7 +73,7 @@ func (c *client) move() bool {
 	c.conn, c.to = conn, idOf(member)
 	again := slices.DeleteFunc(slices.Clone(c.inFlight), func(m *Message) bool { return m == nil })
 	slices.SortFunc(again, func(a, b *Message) int {
-		return cmp.Compare(numberIn(a.Payload), numberIn(b.Payload))
+		return cmp.Compare(numberIn(a.Payload[c.numberAt:]), numberIn(b.Payload[c.numberAt:]))
 	})
 	c.send(again)
 	return true

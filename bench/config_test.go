@@ -121,7 +121,11 @@ func TestBroadcasters(t *testing.T) {
 	} {
 		s := goodSetting()
 		s.At = at
-		require.Equal(t, want[0], s.broadcasters(1), at)
-		require.Equal(t, want[1], s.broadcasters(3), at)
+		for i, leader := range []process.ID{1, 3} {
+			got, divided, err := Config{}.broadcasters(s, leader)
+			require.NoError(t, err)
+			require.Equal(t, want[i], got, at)
+			require.Nil(t, divided, at)
+		}
 	}
 }

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 )
@@ -31,6 +32,10 @@ func (r Report) dimensions() (varying, constant dimensions) {
 		{name: "bandwidth", of: func(s Setting) string { return s.linkRate().String() }},
 		{name: "at", of: func(s Setting) string { return string(s.At) }},
 		{name: "size", of: func(s Setting) string { return byteSize(s.Size) }},
+		{name: "keys", of: Setting.keys},
+		{name: "conflicts", of: func(s Setting) string { return percent(s.Mix.Conflicts, s.keyed()) }},
+		{name: "locality", of: func(s Setting) string { return percent(s.Mix.Locality, s.Mix.Homed) }},
+		{name: "reads", of: func(s Setting) string { return percent(s.Mix.Reads, s.keyed()) }},
 		{name: "load", of: Setting.Load},
 	} {
 		if d.name == "fault" && !r.faulty() || d.name == "at" && r.faulty() ||
@@ -71,6 +76,22 @@ func (s Setting) fsync() string {
 		return "none"
 	}
 	return onOff(s.Fsync)
+}
+
+// keys describes those of a load that has a number of them.
+func (s Setting) keys() string {
+	if s.Mix.Keys == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d (%s)", s.Mix.Keys, s.Mix.Distribution)
+}
+
+// percent writes a share, if a setting has it.
+func percent(share float64, has bool) string {
+	if !has {
+		return ""
+	}
+	return fmt.Sprintf("%g %%", share)
 }
 
 // paxonOnly leaves out what other systems do not have.

@@ -15,6 +15,8 @@
 //
 //	Setting.System       another system, by the program Peers
 //	Setting.Storage      Paxon with its default storage, or with that of the other systems
+//	Setting.At, Places   shares of the load by place, which may move: Point.ByPlace
+//	Setting.Mix, Payload keys, conflicts, locality and reads, and payloads of one's own
 //	Setting.Callers      a goroutine with a blocking call for each message in flight
 //	RoundTrip            delays between the processes, as between distant places
 //	Setting.Bandwidth    an uplink and a downlink of a limited rate for each process: Traffic
@@ -47,8 +49,8 @@
 //	                round begins with another one of them
 //	B6 Bound        memory grows with the messages in flight, the slices of a timeline and the number of
 //	                repetitions, not with the number of messages
-//	B7 Light        the load uses its buffers again, and allocates nothing for a message; each process
-//	                reads its deliveries, as an application does, and that is measured too
+//	B7 Light        the load uses its buffers again, and allocates nothing for a message without a key;
+//	                each process reads its deliveries, as an application does, and that is measured too
 //	B8 Fair faults  every system has the same client and the same fault. A gap is compared with the longest
 //	                one in an equally long time before the fault, on the same cluster
 //	B9 Arithmetic   the figures keep the identities of package internal/identities, under any load of the
@@ -60,7 +62,8 @@
 //	B1   TestClosedLoop, TestOpenLoop
 //	B2   TestWholeBroadcast, TestOpenLoop, TestLate, TestAStallAtTheEndIsMeasured,
 //	     TestAClosedLoopIsMeasuredInWholeBursts
-//	B3   TestSequence, TestSequenceOutOfOrder, TestSequenceWithRepeats, TestCompare
+//	B3   TestSequence, TestSequenceOutOfOrder, TestSequenceWithRepeats, TestCompare,
+//	     TestAnAlteredKeyIsFound
 //	B4   TestRun has limits for each point; run.once has the order
 //	B5   TestRunCurves: a message of an earlier repetition would violate B3; TestOrder
 //	B6   TestOpenLoopIsBounded

@@ -1,7 +1,9 @@
 package bench
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -9,7 +11,6 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"paxon/internal/wait"
-	"paxon/process"
 )
 
 // The phases of a load.
@@ -25,9 +26,8 @@ const (
 // used again for the next one. All times are since begun.
 type load struct {
 	member Member
-	id     process.ID
-	number int // Which load of the measurement it is, from 0.
-	pace   *pace
+	source *source
+	pace   *pace // That of source.
 	begun  time.Time
 	over   atomic.Bool   // Enough was submitted.
 	handed atomic.Uint64 // given, for other goroutines. It grows before the member gets the messages.
@@ -56,12 +56,13 @@ type load struct {
 	latest   time.Duration // When the last answer came.
 	err      error
 	phase    phase
-	from, to time.Duration // When the measurement began and ended.
-	earlier  uint64        // Messages submitted before it began.
-	counted  int64         // Answers while measuring.
-	latency  *hdrhistogram.Histogram
+	from, to time.Duration           // When the measurement began and ended.
+	earlier  uint64                  // Messages submitted before it began.
 	lateness *hdrhistogram.Histogram // Of an open loop: how long after it was due a message was sent.
-	timeline timeline
+	// unstable has when each write was due that is not stable yet, by its number. It is nil unless the member
+	// tells of stable messages.
+	unstable map[uint64]time.Duration
+	tally
 }
 
 // openBytes bounds the payloads that an open loop has in flight at each broadcaster, in bytes.
@@ -70,15 +71,14 @@ const openBytes = 256 << 20
 // openRoom is how many messages of a size that is.
 func openRoom(size int) int { return min(MaxOutstanding, max(1, openBytes/size)) }
 
-// newLoad makes the index-th of so many loads. Seed is for the times of an open loop.
-func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64) *load {
-	l := &load{
-		member: member, id: id, number: index, wake: make(chan struct{}, 1), latency: NewHistogram(),
-	}
+// newLoad makes a load of the messages of a source.
+func newLoad(member Member, from *source) *load {
+	s := from.setting
+	l := &load{member: member, source: from, pace: from.pace, wake: make(chan struct{}, 1)}
+	l.latency = NewHistogram()
 	l.timeline.plain, l.callers = s.Fault != "", s.Callers
 	if l.size = s.Size; s.Rate > 0 {
 		l.unmade = openRoom(s.Size)
-		l.pace = s.pace(index, of, seed)
 		l.lateness = NewHistogram()
 	}
 	l.room = make([]*Message, s.Outstanding)
@@ -159,35 +159,68 @@ func (l *load) refill(ctx context.Context) error {
 // due takes messages for all that are due, as far as there is room.
 func (l *load) due(now time.Duration) []*Message {
 	l.batch = l.batch[:0]
-	for ; len(l.room)+l.unmade > 0 && l.pace.next <= now; l.pace.advance() {
+	for len(l.room)+l.unmade > 0 && l.pace.next <= now {
+		if l.source.next.Skip {
+			l.source.advance()
+			continue
+		}
 		if len(l.room) == 0 {
 			l.room = append(l.room, l.newMessage())
 			l.unmade--
 		}
 		m := l.room[len(l.room)-1]
-		m.from, l.room, l.batch = l.pace.next, l.room[:len(l.room)-1], append(l.batch, m)
+		l.room, l.batch = l.room[:len(l.room)-1], append(l.batch, m)
+		l.fill(m, l.pace.next)
 	}
 	return l.batch
 }
 
-// submit submits messages with the next numbers. In a closed loop they all count as sent when the first one
-// is, which is before they are, never after.
+// fill makes a message the next one of the source. Its latency counts from a time.
+func (l *load) fill(m *Message, from time.Duration) {
+	taken, err := l.source.take(m.Payload)
+	m.from, m.read = from, taken.Read
+	if err == nil && (l.unstable == nil || m.read) {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.err = cmp.Or(l.err, err); err == nil {
+		l.unstable[numberIn(m.Payload[l.source.setting.numberAt():])] = from
+	}
+}
+
+// submit submits messages. Those of a closed loop all count as sent when the first one is, which is before
+// they are, never after.
 func (l *load) submit(batch []*Message, now time.Duration) {
 	if len(batch) == 0 {
 		return
 	}
-	for _, m := range batch {
-		writeNumber(m.Payload, l.number, l.given)
-		l.given++
-		if l.pace == nil {
-			m.from = now
-		}
-	}
 	if l.pace != nil {
 		l.noteLateness(batch, now)
+	} else {
+		for _, m := range batch {
+			l.fill(m, now)
+		}
 	}
+	l.given += uint64(len(batch))
 	l.handed.Store(l.given)
-	l.member.Submit(batch)
+	if l.source.reads > 0 {
+		batch = slices.DeleteFunc(batch, l.beginRead)
+	}
+	if len(batch) > 0 {
+		l.member.Submit(batch)
+	}
+}
+
+// beginRead reports whether a message is a read, and then begins it. Config.Check lets only a member of
+// Paxon have reads.
+func (l *load) beginRead(m *Message) bool {
+	if !m.read {
+		return false
+	}
+	at := l.member.(*paxonMember)
+	go func() { m.Finish(at.node.AwaitLatest(at.running)) }()
+	return true
 }
 
 // noteLateness records how late messages of an open loop are sent.
@@ -228,6 +261,6 @@ func (l *load) stop() {
 // note keeps the first error. It is called with the lock held.
 func (l *load) note(err error) {
 	if err != nil && l.err == nil {
-		l.err = &AnswerError{l.id, err.Error(), "that it delivers all messages"}
+		l.err = &AnswerError{l.source.self, err.Error(), "that it delivers all messages"}
 	}
 }

@@ -75,7 +75,7 @@ func (l *load) next(m *Message) bool {
 	if l.over.Load() {
 		return false
 	}
-	writeNumber(m.Payload, l.number, l.handed.Add(1)-1)
+	writeNumber(m.Payload, l.source.number, l.handed.Add(1)-1)
 	return true
 }
 

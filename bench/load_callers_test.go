@@ -39,7 +39,7 @@ func (h *hoarder) Flush() {
 func TestCallersOfAMemberWithoutCall(t *testing.T) {
 	h := &hoarder{full: 5, applied: NewSequence(16)}
 	h.applied.ordered = true
-	l := newLoad(h, 1, Setting{Size: 16, Outstanding: 5, Callers: true}, 0, 1, 0)
+	l := loneLoad(h, 1, Setting{Size: 16, Outstanding: 5, Callers: true})
 	ended := make(chan error)
 	go func() { ended <- l.run(t.Context()) }()
 	require.NoError(t, Settle(t.Context(), h.applied, 100))
@@ -69,7 +69,7 @@ func (m *meeting) Call(context.Context, []byte) error {
 func TestCallersCallAtTheSameTime(t *testing.T) {
 	m := &meeting{met: make(chan struct{})}
 	m.missing.Store(7)
-	l := newLoad(m, 1, Setting{Size: 16, Outstanding: 7, Callers: true}, 0, 1, 0)
+	l := loneLoad(m, 1, Setting{Size: 16, Outstanding: 7, Callers: true})
 	require.ErrorContains(t, l.run(t.Context()), "no quorum")
 	assert.EqualValues(t, 7, l.given)
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/process"
 )
 
 const guard = 30 * time.Second // No test takes this long, unless something hangs.
@@ -42,6 +44,11 @@ func (f *fakeMember) answer(n int) {
 	}
 }
 
+// loneLoad makes the only load of a cluster.
+func loneLoad(member Member, id process.ID, s Setting) *load {
+	return newLoad(member, newSource(s, []process.ID{id}, 0, nil, 1, nil))
+}
+
 // running runs a load, and tells how it ended.
 func running(t *testing.T, l *load) chan error {
 	t.Helper()
@@ -55,7 +62,7 @@ func running(t *testing.T, l *load) chan error {
 // started runs a load on a member.
 func started(t *testing.T, f Member, s Setting) (*load, chan error) {
 	t.Helper()
-	l := newLoad(f, 2, s, 0, 1, 1)
+	l := loneLoad(f, 2, s)
 	return l, running(t, l)
 }
 
@@ -131,7 +138,7 @@ func TestOpenLoop(t *testing.T) {
 		require.NotEmpty(t, r.Lateness)
 		require.GreaterOrEqual(t, len(r.Slices), 1)
 		due := int64(0)
-		again := newLoad(f, 2, Setting{Size: 16, Rate: 10_000, Poisson: poisson}, 0, 1, 1).pace
+		again := loneLoad(f, 2, Setting{Size: 16, Rate: 10_000, Poisson: poisson}).pace
 		for ; again.next < l.to; again.advance() {
 			if again.next >= l.from {
 				due++
@@ -143,7 +150,7 @@ func TestOpenLoop(t *testing.T) {
 
 // TestLate counts what was due and never sent.
 func TestLate(t *testing.T) {
-	l := newLoad(nil, 1, Setting{Size: 16, Rate: 1000}, 0, 1, 1)
+	l := loneLoad(nil, 1, Setting{Size: 16, Rate: 1000})
 	l.from, l.to = 2*time.Millisecond, 10*time.Millisecond
 	dues(l.pace, 7)
 	r, err := l.result()
@@ -158,7 +165,7 @@ func TestOpenLoopIsBounded(t *testing.T) {
 	require.Equal(t, MaxOutstanding, openRoom(16))
 	require.Equal(t, 32, openRoom(MaxSize))
 	f := newFakeMember()
-	l := newLoad(f, 2, Setting{Size: 16, Rate: MaxRate}, 0, 1, 1)
+	l := loneLoad(f, 2, Setting{Size: 16, Rate: MaxRate})
 	l.unmade = 2
 	ended := running(t, l)
 	f.answer(6)
@@ -183,7 +190,7 @@ func TestLoadFails(t *testing.T) {
 
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(errOver)
-	l = newLoad(newFakeMember(), 1, closed, 0, 1, 1)
+	l = loneLoad(newFakeMember(), 1, closed)
 	require.ErrorIs(t, l.run(ctx), errOver)
 	require.ErrorIs(t, l.end(ctx), errOver)
 }
@@ -195,7 +202,7 @@ func (*echoMember) Submit(messages []*Message) { Finish(messages, nil) }
 
 // TestLoadAllocatesNothing for a message: B7.
 func TestLoadAllocatesNothing(t *testing.T) {
-	l := newLoad(&echoMember{}, 1, Setting{Size: 16, Outstanding: 64}, 0, 1, 1)
+	l := loneLoad(&echoMember{}, 1, Setting{Size: 16, Outstanding: 64})
 	l.begin(0)
 	all := l.room
 	for _, n := range []int{1, 64} {
@@ -231,6 +238,6 @@ func TestAnOpenLoopEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	f := newFakeMember()
-	require.ErrorIs(t, newLoad(f, 1, Setting{Size: 16, Rate: 1e6}, 0, 1, 1).run(ctx), context.Canceled)
+	require.ErrorIs(t, loneLoad(f, 1, Setting{Size: 16, Rate: 1e6}).run(ctx), context.Canceled)
 	require.Empty(t, f.given)
 }

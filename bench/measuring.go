@@ -9,15 +9,17 @@ import (
 	"time"
 
 	"golang.org/x/sync/errgroup"
-
-	"paxon/process"
 )
 
 // load begins to broadcast at those of the processes that are here. A client broadcasts for all of them.
-func (c *child) load(at []process.ID, seed uint64, aligned bool) error {
+func (c *child) load(asked request) error {
+	at := asked.At
 	begin := func(m *member, i int) {
-		m.load = newLoad(m.Member, m.id, c.setting, i, len(at), seed)
-		m.load.aligned = aligned
+		m.load = newLoad(m.Member, newSource(c.setting, at, i, asked.Shares, asked.Seed, c.payload))
+		m.load.aligned = asked.Aligned
+		if p, ok := m.Member.(*paxonMember); ok {
+			p.watch(m.load)
+		}
 		c.loads.Go(func() error { return m.load.run(c.ctx) })
 	}
 	if len(c.broadcasters()) > 0 {
@@ -25,7 +27,11 @@ func (c *child) load(at []process.ID, seed uint64, aligned bool) error {
 	}
 	if c.opened.Gates != nil {
 		for i, id := range at {
-			to, err := newClient(c.ctx, c.opened.Gates, id, c.setting, c.manner())
+			gates := c.opened.Gates
+			if near := c.opened.Reach[id]; near != nil {
+				gates = near
+			}
+			to, err := newClient(c.ctx, gates, id, c.setting, c.manner())
 			if err != nil {
 				return err
 			}

@@ -50,7 +50,7 @@ func (c *child) openMembers(system System, o *openRequest) error {
 		if (!o.Again || s.Faults) && c.learns(id) {
 			m.applied = newSequence(id, c.setting.Size)
 			m.applied.ordered, m.applied.repeats = c.setting.System == "" && !o.Repeats, o.Repeats
-			m.applied.callers = c.setting.Callers
+			m.applied.callers, m.applied.numberAt = c.setting.Callers, c.setting.numberAt()
 			s.Applied = m.applied
 		}
 		all.Go(func() (err error) {

@@ -97,7 +97,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 		if c.setting.Bandwidth > 0 {
 			c.links.Limit(from, c.setting.Bandwidth)
 		}
-		if open.Reach[idOf(from)], err = c.delayed(from, open.Peers); err != nil {
+		if open.Reach[idOf(from)], err = c.delayed(from, from, open.Peers); err != nil {
 			return open, err
 		}
 	}
@@ -151,13 +151,10 @@ func (c *cluster) clientTrip() (longest time.Duration) {
 	return longest
 }
 
-// delayed returns the addresses at which a process, or theClient, reaches others over links with delays.
-func (c *cluster) delayed(from int, addresses []string) ([]string, error) {
+// delayed returns the addresses at which a process, or theClient, reaches others from a place, over links
+// with delays.
+func (c *cluster) delayed(from, place int, addresses []string) ([]string, error) {
 	reach := slices.Clone(addresses)
-	place := from
-	if from == theClient {
-		place = c.clientPlace()
-	}
 	for to := range addresses {
 		if to == from {
 			continue
@@ -182,17 +179,24 @@ func (c *cluster) openClient(ctx context.Context, open openRequest, replies []re
 			gates[memberOf(id)] = replies[i].Addresses[j]
 		}
 	}
-	if c.links != nil {
-		var err error
-		if gates, err = c.delayed(theClient, gates); err != nil {
+	var err error
+	open.Reach = map[process.ID][]string{}
+	if c.run.Kill != nil && !c.run.Client && c.run.RoundTrip != nil { // Each load is beside its process.
+		for place := range gates {
+			if open.Reach[idOf(place)], err = c.delayed(theClient, place, gates); err != nil {
+				return err
+			}
+		}
+	} else if c.links != nil {
+		if gates, err = c.delayed(theClient, c.clientPlace(), gates); err != nil {
 			return err
 		}
 	}
 	c.forwards = replies[0].Forwards
 	open.Forwards = c.forwards
 	open.RoundTrip = max(open.RoundTrip, c.clientTrip()) // Its patience must cover its own way.
-	open.Gates, open.Peers, open.Reach, open.Disks, open.Credentials = gates, nil, nil, nil, nil
-	_, err := askOne(ctx, "the load", c.client, request{Do: doOpen, Open: &open})
+	open.Gates, open.Peers, open.Disks, open.Credentials = gates, nil, nil, nil
+	_, err = askOne(ctx, "the load", c.client, request{Do: doOpen, Open: &open})
 	return err
 }
 

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -96,11 +98,17 @@ func (paxon) Open(_ context.Context, s Setup) (Member, error) {
 	if err != nil {
 		return nil, err
 	}
-	n, err := node.Open(config)
-	if err != nil {
+	m := &paxonMember{applied: s.Applied, preordered: config.Composition.Preordered && s.Applied != nil}
+	if m.preordered {
+		config.Stable = func(b tob.Broadcast) {
+			if l := m.watching.Load(); l != nil && b.Client.Process == config.Process {
+				l.stabilized(b.Payload)
+			}
+		}
+	}
+	if m.node, err = node.Open(config); err != nil {
 		return nil, err
 	}
-	m := &paxonMember{node: n, applied: s.Applied}
 	m.running, m.stop = context.WithCancel(context.Background())
 	if s.Again && s.Applied != nil {
 		m.replaying.Go(m.replay)
@@ -135,6 +143,17 @@ type paxonMember struct {
 	running   context.Context
 	stop      context.CancelFunc
 	replaying sync.WaitGroup
+
+	preordered bool                 // Messages may be stable here before their delivery.
+	watching   atomic.Pointer[load] // It hears of that.
+}
+
+// watch tells a load that has not begun when its messages are stable, if that may be before their delivery.
+func (m *paxonMember) watch(l *load) {
+	if m.preordered && !l.callers {
+		l.unstable = map[uint64]time.Duration{}
+		m.watching.Store(l)
+	}
 }
 
 // Leader implements Member. There is none before the founding, so no load and no fault begins before it.

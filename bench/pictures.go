@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,12 +14,12 @@ import (
 // each number that differs between the points, it draws the messages a second and the latencies by that
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.
 // Points with faults have one picture, faults, with their timelines side by side. The costs of each process
-// are in the file processes.csv.
+// are in the file processes.csv, and the latencies of each place in places.csv.
 func (r Report) Draw(dir string, style plot.Style) error {
 	if len(r.Points) == 0 {
 		return nil
 	}
-	if err := r.saveEachProcess(dir); err != nil {
+	if err := cmp.Or(r.saveEachProcess(dir), r.savePlaces(dir)); err != nil {
 		return err
 	}
 	if r.faulty() {
@@ -48,6 +49,7 @@ func (r Report) pictures() map[string]plot.Picture {
 	}
 	on, off := r.withFsync(true), r.withFsync(false)
 	r.addStudies(all)
+	r.addPlaces(all)
 	if series <= mostLines || len(on.Points) == 0 || len(off.Points) == 0 {
 		r.addPictures(all, "")
 		return all
@@ -88,6 +90,10 @@ func (r Report) addPictures(all map[string]plot.Picture, suffix string) {
 				end += fmt.Sprint("-", number)
 			}
 			all["throughput"+end] = r.drawn(x, part, deliveries())
+			if x.share {
+				r.addByShare(all, end, x, part)
+				continue
+			}
 			if len(lines) <= mostPairs {
 				all["latency"+end] = r.latency(x, part)
 				continue
@@ -113,14 +119,14 @@ func deliveries() figure {
 
 func medianLatency() figure {
 	return figure{
-		"latency", "Median latency", "median latency, µs", func(p Point) Spread { return p.P50 }, 1e6,
+		"latency", "Median latency", "median latency, ms", func(p Point) Spread { return p.P50 }, 1e3,
 	}
 }
 
 func tailLatency() figure {
 	return figure{
-		"latency-p99", "99th-percentile latency", "99th-percentile latency, µs",
-		func(p Point) Spread { return p.P99 }, 1e6,
+		"latency-p99", "99th-percentile latency", "99th-percentile latency, ms",
+		func(p Point) Spread { return p.P99 }, 1e3,
 	}
 }
 
@@ -151,6 +157,9 @@ func (r Report) shared() string {
 
 // sentence says under which conditions all points were measured.
 func (r Report) sentence() string {
+	if r.simulated {
+		return r.shared()
+	}
 	c, measured := r.Conditions, "one measurement"
 	if c.Repeat > 1 {
 		measured = fmt.Sprintf("median and range of %d measurements", c.Repeat)
@@ -159,6 +168,11 @@ func (r Report) sentence() string {
 		measured += fmt.Sprintf(", of which %d are missing in all", c.Missing)
 	}
 	return r.shared() + "; " + measured + "; " + r.captionEnd()
+}
+
+// sentenceOfMedians is sentence for a picture that shows no ranges.
+func (r Report) sentenceOfMedians() string {
+	return strings.Replace(r.sentence(), "median and range", "median", 1)
 }
 
 // oneLoad says whether all points have the same load.

@@ -12,50 +12,47 @@ import (
 type abscissa struct {
 	name, label string // The name is that of a dimension, or of a kind of load.
 	log         bool
-	of          func(Setting) float64 // 0 if a setting has no such number.
+	share       bool                  // It is one of the Mix, and may be 0.
+	of          func(Setting) float64 // Otherwise 0 if a setting has no such number.
 	without     func(*Setting)        // Makes settings equal that differ in it alone.
 }
 
 func abscissas() []abscissa {
+	number := func(name, label string, log bool, of func(Setting) float64, without func(*Setting)) abscissa {
+		return abscissa{name: name, label: label, log: log, of: of, without: without}
+	}
+	share := func(name, label string, in func(*Mix) *float64) abscissa {
+		return abscissa{
+			name: name, label: label + ", %", share: true,
+			of: func(s Setting) float64 { return *in(&s.Mix) }, without: func(s *Setting) { *in(&s.Mix) = 0 },
+		}
+	}
 	return []abscissa{
-		{
-			"outstanding", "messages in flight at each broadcaster", true,
+		number("outstanding", "messages in flight at each broadcaster", true,
 			func(s Setting) float64 { return float64(map[bool]int{false: s.Outstanding}[s.Callers]) },
-			func(s *Setting) { s.Outstanding = 0 },
-		},
-		{
-			"rate", "offered load, messages/s", true, func(s Setting) float64 { return s.Rate },
-			func(s *Setting) { s.Rate = 0 },
-		},
-		{
-			"processes", "number of processes", false,
+			func(s *Setting) { s.Outstanding = 0 }),
+		number("rate", "offered load, messages/s", true, func(s Setting) float64 { return s.Rate },
+			func(s *Setting) { s.Rate = 0 }),
+		number("processes", "number of processes", false,
 			func(s Setting) float64 { return float64(s.Processes) },
-			func(s *Setting) { s.Processes = 0 },
-		},
-		{
-			"size", "size of a message, bytes", true, func(s Setting) float64 { return float64(s.Size) },
-			func(s *Setting) { s.Size = 0 },
-		},
-		{
-			"bandwidth", "bandwidth, Mbit/s", true,
+			func(s *Setting) { s.Processes = 0 }),
+		number("size", "size of a message, bytes", true, func(s Setting) float64 { return float64(s.Size) },
+			func(s *Setting) { s.Size = 0 }),
+		number("bandwidth", "bandwidth, Mbit/s", true,
 			func(s Setting) float64 { return float64(s.Bandwidth) / 1e6 },
-			func(s *Setting) { s.Bandwidth = 0 },
-		},
-		{
-			"window", "maximum number of instances in flight", true,
+			func(s *Setting) { s.Bandwidth = 0 }),
+		number("window", "maximum number of instances in flight", true,
 			func(s Setting) float64 { return float64(s.Window) },
-			func(s *Setting) { s.Window = 0 },
-		},
-		{
-			"batch", "maximum size of a batch, bytes", true,
+			func(s *Setting) { s.Window = 0 }),
+		number("batch", "maximum size of a batch, bytes", true,
 			func(s Setting) float64 { return float64(s.Batch) },
-			func(s *Setting) { s.Batch = 0 },
-		},
-		{
-			"callers", "blocking callers at each broadcaster", true,
+			func(s *Setting) { s.Batch = 0 }),
+		number("callers", "blocking callers at each broadcaster", true,
 			func(s Setting) float64 { return float64(map[bool]int{true: s.Outstanding}[s.Callers]) },
-			func(s *Setting) { s.Outstanding = 0 },
-		},
+			func(s *Setting) { s.Outstanding = 0 }),
+		share("conflicts", "share of conflicts", func(m *Mix) *float64 { return &m.Conflicts }),
+		share("locality", "locality", func(m *Mix) *float64 { return &m.Locality }),
+		share("reads", "share of reads", func(m *Mix) *float64 { return &m.Reads }),
 	}
 }
 
@@ -70,7 +67,7 @@ func (r Report) linesBy(x abscissa) []line {
 	var keys []Setting
 	points := map[Setting][]Point{}
 	for _, p := range r.Points {
-		if x.of(p.Setting) == 0 {
+		if x.share && !p.keyed() || !x.share && x.of(p.Setting) == 0 {
 			continue
 		}
 		key := p.Setting
@@ -111,7 +108,7 @@ func (r Report) drawn(x abscissa, lines []line, f figure) plot.Picture {
 
 // latency is the picture of the median latencies, and dashed of the 99th percentiles.
 func (r Report) latency(x abscissa, lines []line) plot.Picture {
-	p := r.picture("Latency", "latency, µs", x, lines)
+	p := r.picture("Latency", "latency, ms", x, lines)
 	for i, l := range lines {
 		p.Lines = append(p.Lines,
 			plot.Line{Name: l.name + ", p50", Tone: i + 1, Points: along(x, l, medianLatency())},

@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -25,10 +24,15 @@ func (r Report) addStudies(all map[string]plot.Picture) {
 	}
 	all["timeline"] = r.overTime("Throughput over time", "throughput, messages/s", false,
 		func(i Instant) float64 { return i.PerSecond })
+	mean := r.overTime("Mean latency over time", "mean latency, ms", true,
+		func(i Instant) float64 { return i.Mean * 1e3 })
+	mean.Y.Log = false
 	tail := r.overTime("99th-percentile latency over time", "99th-percentile latency, ms", true,
 		func(i Instant) float64 { return i.P99 * 1e3 })
-	if len(tail.Lines) > 0 { // With few answers, no slice may have one in each repetition.
-		all["timeline-p99"] = tail
+	for name, p := range map[string]plot.Picture{"timeline-mean": mean, "timeline-p99": tail} {
+		if len(p.Lines) > 0 { // With few answers, no slice may have one in each repetition.
+			all[name] = p
+		}
 	}
 }
 
@@ -60,11 +64,11 @@ func (r Report) curve(lines []line, label string, figures ...figure) plot.Pictur
 	return p
 }
 
-// overTime has a line for each point, and a mark where a process was killed. Each value is the median of the
-// repetitions. A slice without answers has no latency.
+// overTime has a line for each point, and marks where a process was killed or the load moved. Each value is
+// the median of the repetitions. A slice without answers has no latency.
 func (r Report) overTime(title, label string, log bool, of func(Instant) float64) plot.Picture {
 	p := plot.Picture{
-		Title: title, Conditions: strings.Replace(r.sentence(), "median and range", "median", 1),
+		Title: title, Conditions: r.sentenceOfMedians(),
 		X: plot.Axis{Label: "time, s"}, Y: plot.Axis{Label: label, Log: log},
 	}
 	for i, point := range r.Points {
@@ -85,7 +89,15 @@ func (r Report) overTime(title, label string, log bool, of func(Instant) float64
 		}
 	}
 	if crash := r.Points[0].Repetitions[0].Crash; crash != nil {
-		p.Marks = append(p.Marks, plot.Mark{Name: fmt.Sprintf("%v killed", crash.Process), X: crash.At})
+		p.Marks = append(p.Marks, plot.Mark{Name: crash.who() + " killed", X: crash.At})
+	}
+	at := r.Points[0].At
+	if !slices.ContainsFunc(r.Points, func(p Point) bool { return p.At != at }) {
+		stages := strings.Split(string(at), thenAt)
+		for i, name := range stages[1:] {
+			begins := r.Conditions.Duration * float64(i+1) / float64(len(stages))
+			p.Marks = append(p.Marks, plot.Mark{Name: "to " + name, X: begins})
+		}
 	}
 	return p
 }

@@ -55,7 +55,7 @@ type request struct {
 	Do      string        `json:"do"`
 	Open    *openRequest  `json:"open,omitempty"`
 	At      []process.ID  `json:"at,omitempty"`      // load: all that broadcast, in the child or not.
-	Seed    uint64        `json:"seed,omitempty"`    // load: for the times of an open loop.
+	Seed    uint64        `json:"seed,omitempty"`    // load: for its random numbers.
 	Given   uint64        `json:"given,omitempty"`   // settle: how many messages there were in all.
 	Profile bool          `json:"profile,omitempty"` // begin: whether end is to return a CPU profile.
 	Slice   time.Duration `json:"slice,omitempty"`   // begin: the width of a slice of the timeline.
@@ -66,6 +66,7 @@ type request struct {
 	Call     json.RawMessage `json:"call,omitempty"`     // call.
 	Lie      LieKind         `json:"lie,omitempty"`      // lie.
 	Answered bool            `json:"answered,omitempty"` // cut, count: whether to wait for an answer first.
+	Shares   *shares         `json:"shares,omitempty"`   // load: nil if they are equal.
 	Aligned  bool            `json:"aligned,omitempty"`  // load: see cluster.aligned.
 
 	GaveUp bool `json:"gaveUp,omitempty"` // stop: the missing answers will not come.
@@ -77,6 +78,7 @@ type openRequest struct {
 	Nodes   []process.ID `json:"nodes,omitempty"` // Those in this child.
 	Peers   []string     `json:"peers,omitempty"` // The addresses of all processes, by id − 1.
 	// Reach has other addresses for a member, at which it reaches the others over links with delays.
+	// For the client, it has the gates as seen from the place of each member.
 	Reach     map[process.ID][]string `json:"reach,omitempty"`
 	Dir       string                  `json:"dir,omitempty"`
 	Disks     []string                `json:"disks,omitempty"`

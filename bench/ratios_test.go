@@ -88,7 +88,7 @@ func TestJournalOf(t *testing.T) {
 }
 
 func TestOpenLoopMakesOnlyMessagesThatAreDue(t *testing.T) {
-	l := newLoad(newFakeMember(), 1, Setting{Size: 4096, Rate: 1}, 0, 1, 0)
+	l := loneLoad(newFakeMember(), 1, Setting{Size: 4096, Rate: 1})
 	due := len(l.due(l.pace.next))
 	assert.Equal(t, 1, due)
 	assert.Equal(t, openRoom(4096)-due, l.unmade)

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/HdrHistogram/hdrhistogram-go"
-
 	"paxon/internal/wait"
 	"paxon/process"
 )
@@ -25,7 +23,8 @@ type measurement struct {
 	crash         *Crash
 	outage        *Outage
 	traffic       *Traffic
-	marks         []mark // With Config.Messages.
+	marks         []mark                  // With Config.Messages.
+	placeOf       func(process.ID) string // See run.placer.
 }
 
 // measure makes one measurement with a new cluster. The seed is the number of the round, from 0.
@@ -40,22 +39,15 @@ func (c *cluster) measure(
 		return m, err
 	}
 	drain := c.setting.drainTime()
-	load := request{Do: doLoad, At: c.setting.broadcasters(c.leads), Seed: seed, Aligned: c.aligned()}
-	if c.setting.Fault != "" {
-		load.At = []process.ID{c.home()}
-	}
-	if c.client != nil {
-		_, err = askOne(ctx, "the load", c.client, load)
-	} else {
-		_, err = c.ask(ctx, "loads", 0, func(*remote) request { return load })
-	}
+	at, err := c.beginLoads(ctx, seed)
 	if err != nil {
 		return m, err
 	}
+	m.placeOf = c.run.placer(c.setting)
 	if m.warmed, err = c.warmUp(ctx, warmUp); err != nil {
 		return m, err
 	}
-	if m.before, err = c.begin(ctx, load.At); err != nil {
+	if m.before, err = c.begin(ctx, at); err != nil {
 		return m, err
 	}
 	switch {
@@ -71,7 +63,7 @@ func (c *cluster) measure(
 	if err != nil {
 		return m, err
 	}
-	if m.after, err = c.end(ctx, load.At, duration+2*drain); err != nil {
+	if m.after, err = c.end(ctx, at, duration+2*drain); err != nil {
 		return m, err
 	}
 	if m.lost, err = c.lostCosts(ctx); err != nil {
@@ -91,6 +83,23 @@ func (c *cluster) measure(
 	}
 	m.traffic, err = traffic(m.settled[0].Count)
 	return m, err
+}
+
+// beginLoads begins to broadcast, and returns the processes that have a load.
+func (c *cluster) beginLoads(ctx context.Context, seed uint64) (at []process.ID, err error) {
+	load := request{Do: doLoad, Seed: seed, Aligned: c.aligned()}
+	if load.At, load.Shares, err = c.run.broadcasters(c.setting, c.leads); err != nil {
+		return nil, err
+	}
+	if c.setting.Fault != "" {
+		load.At, load.Shares = []process.ID{c.home()}, nil
+	}
+	if c.client != nil {
+		_, err = askOne(ctx, "the load", c.client, load)
+	} else {
+		_, err = c.ask(ctx, "loads", 0, func(*remote) request { return load })
+	}
+	return load.At, err
 }
 
 // every asks all processes of the operating system the same, also that of the load.
@@ -184,40 +193,20 @@ func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, err
 		Delivered: m.settled[0].Count, Digest: m.settled[0].Digest, Repeated: m.settled[0].Repeated,
 		ExtraWarmUp: m.warmed.extension.Seconds(), InFirstWindow: m.warmed.early,
 	}
-	all, lateness := NewHistogram(), NewHistogram()
 	for _, l := range m.loads {
-		if l.Counted <= 0 || l.Elapsed <= 0 {
+		if l.Counted <= 0 && !s.uneven() || l.Elapsed <= 0 {
 			return r, fmt.Errorf("%v measured %d messages in %v: expected some in more than none",
 				l.At, l.Counted, l.Elapsed)
 		}
-		if err := UnpackHistogram(all, l.Latency); err != nil {
-			return r, err
-		}
-		if err := UnpackHistogram(lateness, l.Lateness); err != nil {
-			return r, err
-		}
-		r.Messages += l.Counted
-		r.Late += l.Late
-		r.PerSecond += float64(l.Counted) / l.Elapsed.Seconds()
-		r.Elapsed = max(r.Elapsed, l.Elapsed.Seconds())
-		if l.Gap.Seconds > r.Gap.Seconds {
-			r.Gap = l.Gap
-		}
+	}
+	if err := r.addLoads(m.loads, s, slice, m.placeOf); err != nil {
+		return r, err
 	}
 	if len(m.marks) > 0 {
 		r.Long = &Long{Tenths: tenthsOf(m.marks)}
 	}
-	r.MBPerSecond = r.PerSecond * float64(s.Size) / 1e6
-	r.P50, r.P99 = Quantile(all, 50), Quantile(all, 99)
-	r.P999, r.Max = Quantile(all, 99.9), Quantile(all, 100)
-	r.Detail = &Detail{Latencies: PackHistogram(all)}
-	if s.Rate > 0 {
-		r.LatenessP50, r.LatenessP99 = Quantile(lateness, 50), Quantile(lateness, 99)
-	}
 	m.account(&r, s)
-	var err error
-	r.Timeline, err = m.timeline(slice)
-	return r, err
+	return r, nil
 }
 
 // account adds what the processes have used.
@@ -254,39 +243,4 @@ func (m measurement) account(r *Repetition, s Setting) {
 	r.WireBytes, r.Packets = float64(sum.WireBytes)/messages, float64(sum.Packets)/messages
 	r.Detail = cmp.Or(r.Detail, &Detail{})
 	r.EachProcess = costsOfEach(each, messages, s.Fsync)
-}
-
-// timeline adds up the slices of all loads.
-func (m measurement) timeline(width time.Duration) ([]Instant, error) {
-	var all []Instant
-	if len(m.loads) == 1 && len(m.loads[0].Counts) > 0 { // A setting with a fault has one load.
-		for i, n := range m.loads[0].Counts {
-			seconds := width.Seconds()
-			all = append(all, Instant{From: float64(i) * seconds, PerSecond: float64(n) / seconds})
-		}
-		return all, nil
-	}
-	for i := 0; ; i++ {
-		sum, found := NewHistogram(), false
-		for _, l := range m.loads {
-			if i < len(l.Slices) {
-				found = true
-				if err := UnpackHistogram(sum, l.Slices[i]); err != nil {
-					return nil, err
-				}
-			}
-		}
-		if !found {
-			return all, nil
-		}
-		all = append(all, instant(sum, time.Duration(i)*width, width))
-	}
-}
-
-func instant(h *hdrhistogram.Histogram, from, width time.Duration) Instant {
-	n := Instant{From: from.Seconds(), PerSecond: float64(h.TotalCount()) / width.Seconds()}
-	if h.TotalCount() > 0 {
-		n.P50, n.P99, n.Max = Quantile(h, 50), Quantile(h, 99), Quantile(h, 100)
-	}
-	return n
 }

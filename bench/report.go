@@ -5,7 +5,8 @@ type Report struct {
 	Conditions Conditions
 	Points     []Point   // As in Config.Settings. A curve has one for each rate.
 	Failures   []Failure // With Config.KeepGoing.
-	partial    []string  // The variants with a partial order.
+	partial    []string  // The variants with a partial order whose load has no keys.
+	simulated  bool      // It has the points of a Prediction.
 }
 
 // Failure is a repetition without a result.
@@ -32,6 +33,9 @@ type Point struct {
 	Forces      Spread `json:"forcesPerMessage"`
 	WireBytes   Spread `json:"wireBytesPerMessage"`
 
+	// ByPlace has the median of each figure of Detail.ByPlace.
+	ByPlace []PlaceLatency `json:"byPlace,omitempty"`
+
 	// Limits and Bandwidths are zero if the setting has a Fault.
 	Limits     Limits     `json:"limits,omitzero"`
 	Bandwidths Bandwidths `json:"bandwidths,omitzero"`
@@ -49,7 +53,7 @@ type Point struct {
 // position of the message. They begin when the message is sent, or in an open loop when it is due.
 type Repetition struct {
 	Round       int     `json:"round,omitempty"` // Of the run, from 1.
-	Messages    int64   `json:"messages"`        // Delivered where they were broadcast, while measured.
+	Messages    int64   `json:"messages"`        // Answered while measured: writes and reads.
 	Elapsed     float64 `json:"elapsedSeconds"`
 	PerSecond   float64 `json:"messagesPerSecond"`
 	MBPerSecond float64 `json:"megabytesPerSecond"` // Of payload, 10⁶ bytes each.
@@ -110,6 +114,9 @@ type Detail struct {
 	// Latencies has each latency in nanoseconds, to three digits, and how often it was measured.
 	Latencies [][2]int64 `json:"latencyHistogramNanoseconds,omitempty"`
 	Timeline  []Instant  `json:"timeline,omitempty"`
+	// ByPlace has the latencies of each place, and then those of all. A load has it if it has a Mix or names
+	// places, if it is spread over Config.Places, or if its variant has a partial order.
+	ByPlace []PlaceLatency `json:"byPlace,omitempty"`
 	// EachProcess has the costs of each process, in the order of their IDs. It is empty if they all run in
 	// one process of the operating system.
 	EachProcess []ProcessCosts `json:"eachProcess,omitempty"`
@@ -126,7 +133,7 @@ func (r Repetition) instants() []Instant {
 // pointOf puts a point together from what was measured of a setting, and of the machine meanwhile.
 func pointOf(s Setting, all []Repetition, limits Limits, bandwidths Bandwidths) Point {
 	p := Point{
-		Setting: s, Limits: limits, Bandwidths: bandwidths, Repetitions: all,
+		Setting: s, Limits: limits, Bandwidths: bandwidths, Repetitions: all, ByPlace: medianByPlace(all),
 		PerSecond:   spreadBy(all, func(r Repetition) float64 { return r.PerSecond }),
 		MBPerSecond: spreadBy(all, func(r Repetition) float64 { return r.MBPerSecond }),
 		P50:         spreadBy(all, func(r Repetition) float64 { return r.P50 }),
@@ -143,7 +150,7 @@ func pointOf(s Setting, all []Repetition, limits Limits, bandwidths Bandwidths) 
 	if s.Fault != "" {
 		return p
 	}
-	if least := LeastLatency(s, limits); s.Outstanding == 1 && least > 0 {
+	if least := LeastLatency(s, limits); s.Outstanding == 1 && least > 0 && !s.own() {
 		ratio := p.P50.Median / least
 		p.LatencyRatio = &ratio
 	}

@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"paxon/bench/internal/journal"
 )
@@ -19,7 +20,7 @@ type finished struct {
 func (r *run) resume(ctx context.Context, curve *Curve) (err error) {
 	r.journal, err = journal.Open(r.Resume, r.Unsaved, map[string]any{
 		"build": r.now.Build, "computer": r.now.Host.text(), "duration": r.Duration, "warm-up": r.WarmUp,
-		"repeat": r.Repeat, "points": r.settings, "points in full": fmt.Sprintf("%#v", r.settings),
+		"repeat": r.Repeat, "points": r.settings, "points in full": inFull(r.settings),
 		"curve": curve, "flags": r.flags(), "hosts": []any{r.Machines, r.LoadFrom}, "kill": r.Kill,
 		"lie": r.Lie, "busy": r.Busy, "messages": r.Messages, "timeline": r.Timeline, "majority": r.Majority,
 		"aftermath": r.Aftermath, "suspicion": r.Suspicion, "round trips": r.roundTrips(), "bench": "points",
@@ -31,6 +32,11 @@ func (r *run) resume(ctx context.Context, curve *Curve) (err error) {
 		})
 	}
 	return err
+}
+
+// inFull is all fields of settings. It leaves out a zero Mix, which the journals of earlier builds lack.
+func inFull(settings []Setting) string {
+	return strings.ReplaceAll(fmt.Sprintf("%#v", settings), fmt.Sprintf(", Mix:%#v", Mix{}), "")
 }
 
 // RecordedSystems returns the other systems of a file of Config.Resume, or none if it cannot be read.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -70,10 +69,8 @@ func reported(
 			if s.System == "" {
 				r.settings[i].Storage = r.storage(s)
 			}
-			if v := r.variant(s); v.Preordered && !slices.Contains(report.partial, s.Variant) {
-				report.partial = append(report.partial, s.Variant)
-			}
 		}
+		report.partial = r.conflicting()
 		defer func() { r.journal.Close() }()
 		if err := r.resume(ctx, curve); err != nil {
 			return err
@@ -327,8 +324,8 @@ func (r *run) keepProfiles(m measurement, name string) error {
 }
 
 // hasClient says that the load has a process of its own.
-func (r *run) hasClient() bool {
-	return r.Kill != nil || r.faulty() || r.Client || !r.LoadFrom.isHere()
+func (c Config) hasClient() bool {
+	return c.Kill != nil || c.faulty() || c.Client || !c.LoadFrom.isHere()
 }
 
 // program is the command of Paxon on a machine, or that of the other systems.

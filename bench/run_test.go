@@ -14,7 +14,7 @@ import (
 // TestMain lets Run start this program as a child.
 func TestMain(m *testing.M) {
 	if IsChild() {
-		os.Exit(ServeChild())
+		os.Exit(Config{Payload: transfer}.ServeChild())
 	}
 	os.Exit(m.Run())
 }

@@ -28,6 +28,28 @@ func writeNumber(payload []byte, load int, n uint64) {
 // numberIn returns what writeNumber wrote.
 func numberIn(payload []byte) uint64 { return binary.LittleEndian.Uint64(payload) }
 
+// sealSize is the end of a payload with a key: its number, and a hash of all bytes before the hash.
+const sealSize = 16
+
+// numberAt is where a payload has its number. One with a key begins with that key.
+func (s Setting) numberAt() int {
+	if s.keyed() {
+		return s.Size - sealSize
+	}
+	return 0
+}
+
+// seal writes the hash of a payload with a key, and sealed checks it.
+func seal(payload []byte) {
+	end := len(payload) - 8
+	binary.LittleEndian.PutUint64(payload[end:], xxh3.Hash(payload[:end]))
+}
+
+func sealed(payload []byte) bool {
+	end := len(payload) - 8
+	return binary.LittleEndian.Uint64(payload[end:]) == xxh3.Hash(payload[:end])
+}
+
 // newPayload makes a payload that has no number yet: bytes that differ from their neighbours.
 func newPayload(size int) []byte {
 	p := make([]byte, size)
@@ -44,6 +66,7 @@ func newPayload(size int) []byte {
 type Sequence struct {
 	process  process.ID
 	expected []byte // A payload, but for the number.
+	numberAt int    // See Setting.numberAt. Unless it is 0, payloads differ and are sealed.
 	// ordered demands that the messages of each load come in its order. Repeats says that messages may come
 	// again, because a load has sent them again after a crash. An application ignores them, and so does this.
 	ordered, repeats bool
@@ -85,11 +108,12 @@ func newSequence(id process.ID, size int) *Sequence {
 
 // Add takes the next message. It keeps nothing of the payload.
 func (s *Sequence) Add(payload []byte) {
-	if len(payload) != len(s.expected) || !bytes.Equal(payload[MinSize:], s.expected[MinSize:]) {
+	if !s.unaltered(payload) {
 		s.fail(fmt.Sprintf("%d bytes, %.40x…", len(payload), payload),
 			fmt.Sprintf("the %d bytes that were broadcast", len(s.expected)))
 		return
 	}
+	payload = payload[s.numberAt:]
 	number := numberIn(payload)
 	from, n := number>>idShift, number&(1<<idShift-1)
 	if from >= maxLoads {
@@ -120,6 +144,16 @@ func (s *Sequence) Add(payload []byte) {
 	s.digest = xxh3.HashSeed(payload[:MinSize], s.digest) // The rest is as expected.
 	s.place.Offset++
 	s.count++
+}
+
+func (s *Sequence) unaltered(payload []byte) bool {
+	switch {
+	case len(payload) != len(s.expected):
+		return false
+	case s.numberAt > 0:
+		return sealed(payload)
+	}
+	return bytes.Equal(payload[MinSize:], s.expected[MinSize:])
 }
 
 // early takes a message that is not the next of its load. It returns false if the message does not count.
@@ -165,7 +199,7 @@ func (s *Sequence) Show() {
 // Has reports whether a message was added before the last call of Show. It may not know yet of messages that
 // came with those of another load, or out of order.
 func (s *Sequence) Has(payload []byte) bool {
-	number := numberIn(payload)
+	number := numberIn(payload[s.numberAt:])
 	from := number >> idShift
 	return from < maxLoads && number&(1<<idShift-1) < s.loads[from].shown.Load()
 }

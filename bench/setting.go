@@ -1,18 +1,26 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 
+	"paxon/bench/internal/keys"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 )
 
-// At says which processes broadcast.
+// At says which processes broadcast. It is one of the four words below, or has shares of the load:
+//
+//	Paris+Tokyo        these places of Config.Places, with equal shares
+//	Paris=80+all=20    shares of any sum; a name is a place, a process such as p2, or one of the words
+//	Paris/Tokyo        the load moves: each stage has an equal part of the measured time
+//
+// Shares and moves need a Rate. The words mean the processes that they stand for when the load begins.
 type At string
 
-// The values of At.
+// The words of At.
 const (
 	AtLeader At = "leader" // The process that all processes trust as the leader.
 	AtOther  At = "other"  // The first that is not the leader.
@@ -65,8 +73,8 @@ type Setting struct {
 	At   At  `json:"at"`        // "" is AtLeader.
 	Size int `json:"sizeBytes"` // Of a payload, MinSize to MaxSize.
 	// Outstanding is for a closed loop: how many messages each broadcaster keeps in flight, 1 to
-	// MaxOutstanding. Rate is for an open loop: how many messages a second are due in total, evenly
-	// spread over the broadcasters and over time. One of the two is 0.
+	// MaxOutstanding. Rate is for an open loop: how many messages a second are due in total, spread
+	// over the broadcasters as At says. One of the two is 0.
 	Outstanding int     `json:"outstanding,omitempty"`
 	Rate        float64 `json:"ratePerSecond,omitempty"`
 	// Callers gives each outstanding message a goroutine that makes one blocking call at a time. Otherwise
@@ -77,6 +85,8 @@ type Setting struct {
 	// Fault happens in the middle of the measured time, "" for an undisturbed measurement of speed. The load
 	// is then one client, at a follower if the system forwards messages. At is ignored.
 	Fault Fault `json:"fault,omitempty"`
+	// Mix gives the load keys and reads.
+	Mix Mix `json:"mix,omitzero"`
 }
 
 // Bounds of a Setting.
@@ -94,6 +104,9 @@ const (
 func (s Setting) withDefaults(of *catalog.Catalog) Setting {
 	if s.At == "" {
 		s.At = AtLeader
+	}
+	if s.Mix.Keyed = s.keyed(); s.Mix.Keys > 0 {
+		s.Mix.Distribution = cmp.Or(s.Mix.Distribution, keys.Uniform)
 	}
 	if s.System != "" {
 		return s
@@ -149,7 +162,7 @@ func (s Setting) String() string {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
 	}
 	return fmt.Sprintf("processes=%d variant=%s fsync=%s window=%d batch=%d at=%s size=%d %s%s",
-		s.Processes, s.who(), onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
+		s.Processes, s.who(), onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load()+s.Mix.words(" "),
 		map[bool]string{true: " in-process"}[s.InProcess]+map[bool]string{true: " tls"}[s.TLS])
 }
 
@@ -160,10 +173,7 @@ func onOff(on bool) string {
 	return "off"
 }
 
-// broadcasters are the processes to broadcast at, of 1 to Processes.
-func (s Setting) broadcasters(leader process.ID) []process.ID { return s.At.Of(s.Processes, leader) }
-
-// Of returns the processes that broadcast in a cluster of so many.
+// Of returns the processes that one of the four words stands for, in a cluster of so many.
 func (a At) Of(processes int, leader process.ID) []process.ID {
 	var at []process.ID
 	for i := range processes {
@@ -190,6 +200,7 @@ type Dimensions struct {
 	Bandwidths   []int64
 	At           []At
 	Sizes        []int
+	Mixes        []Mix
 	Outstandings []int     // Closed loops,
 	Callers      []int     // those of blocking callers,
 	Rates        []float64 // and open ones after them.
@@ -214,6 +225,7 @@ func (d Dimensions) Settings() []Setting {
 	all = product(all, d.Bandwidths, func(s *Setting, bits int64) { s.Bandwidth = bits })
 	all = product(all, d.At, func(s *Setting, at At) { s.At = at })
 	all = product(all, d.Sizes, func(s *Setting, n int) { s.Size = n })
+	all = product(all, d.Mixes, func(s *Setting, m Mix) { s.Mix = m })
 	all = product(all, d.loads(), func(s *Setting, l amount) {
 		s.Outstanding, s.Callers, s.Rate, s.Poisson = l.c, l.callers, l.rate, d.Poisson && l.rate > 0
 	})

@@ -14,22 +14,34 @@ import (
 const MaxSimulated = node.MaxProcesses
 
 // Simulation predicts the points of a Config. The real parts run in virtual time, and each process has a
-// machine of its own. Of the Config it uses Settings, Duration, WarmUp, RoundTrip, Suspicion, Catalog and
-// Progress.
+// machine of its own. Of the Config it uses Settings, Duration, WarmUp, RoundTrip, Places, Client, LoadPlace,
+// Kill, Timeline, Suspicion, Catalog, Payload and Progress.
 type Simulation struct {
 	// Costs names a YAML file with the costs of the machines. Those that it lacks have their defaults.
 	Costs string
 	// Curve, if not nil, raises the rate of each setting as RunCurves does.
 	Curve *Curve
 	// FixedWarmUp and FixedDuration keep to the times of the Config. Otherwise a time ends early once it has
-	// had many events, and goes on until a slow load has had enough answers.
+	// had many events, and goes on until a slow load has had enough answers. A run with a fault, a
+	// timeline or a load that moves always keeps to its Duration.
 	FixedWarmUp, FixedDuration bool
+	// Slow, if not nil, makes a machine slow.
+	Slow *Slow
 	// Passed is called now and then with the virtual time of the present point. It may be nil.
 	Passed func(time.Duration)
 }
 
+// Slow says which machine of a Simulation is slow, and from when on.
+type Slow struct {
+	Who   At      `json:"who"`   // As in Kill.
+	Times int     `json:"times"` // Its processor and its disk take so many times as long: 2 to 10,000.
+	After float64 `json:"after"` // As a share of Duration. With 0 it is slow in the warm-up too.
+}
+
+const mostSlowness = 10_000
+
 // Check returns a *ConfigError if a configuration is invalid, or has something that is not simulated.
-func (Simulation) Check(c Config) error {
+func (s Simulation) Check(c Config) error {
 	some := func(has func(Setting) bool) bool { return slices.ContainsFunc(c.Settings, has) }
 	for _, unfit := range []struct {
 		setting string
@@ -39,18 +51,27 @@ func (Simulation) Check(c Config) error {
 		{"storage", c.Prepare || some(func(s Setting) bool { return s.Storage != "" })},
 		{"in-process", some(func(s Setting) bool { return s.InProcess })},
 		{"callers", some(func(s Setting) bool { return s.Callers })},
-		{"kill", c.Kill != nil || c.Lie != nil || some(func(s Setting) bool { return s.Fault != "" })},
+		{"kill", c.Lie != nil || some(func(s Setting) bool { return s.Fault != "" })},
 		{"hosts", len(c.Machines) > 0},
-		{"load-from", c.Client},
 		{"messages", c.Messages != 0},
-		{"timeline", c.Timeline != 0},
 	} {
 		if unfit.given {
 			return wrong(unfit.setting, "in a simulation", "none, because it needs real processes")
 		}
 	}
 	c.Repeat = 1
-	return c.check(MaxSimulated)
+	if err := c.check(MaxSimulated); err != nil || s.Slow == nil {
+		return err
+	}
+	if s.Slow.Times < 2 || s.Slow.Times > mostSlowness {
+		return wrong("slow", s.Slow.Times, fmt.Sprintf("2 to %d times as slow", mostSlowness))
+	}
+	for _, setting := range c.Settings {
+		if err := c.checkStruck("slow", s.Slow.Who, s.Slow.After, setting.Processes); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Run simulates each point once. The same arguments give the same Prediction on every computer. The error is
@@ -72,7 +93,13 @@ func (s Simulation) Run(ctx context.Context, config Config) (Prediction, error) 
 		sortByRate(p.points, func(p predicted) Setting { return p.Setting })
 	}
 	p.run.progress(len(p.points), len(p.points), Setting{})
-	return Prediction{points: p.points, costs: p.costs, roundTrips: p.run.roundTrips()}, err
+	return Prediction{
+		points: p.points, costs: p.costs, slow: s.Slow, partial: p.run.conflicting(),
+		conditions: Conditions{
+			Duration: config.Duration.Seconds(), Flags: config.flags(),
+			Others: &Others{RoundTrips: p.run.roundTrips()},
+		},
+	}, err
 }
 
 // predictor is what Simulation.Run does.
@@ -89,7 +116,7 @@ func (p *predictor) predictAll(ctx context.Context) error {
 		if len(p.Curve.Rates) == 0 {
 			return climbAll(settings, true, func(s Setting) ([]Repetition, error) {
 				point, err := p.predict(ctx, s, 0)
-				return []Repetition{point.repetition()}, err
+				return []Repetition{point.measured}, err
 			})
 		}
 		settings = p.Curve.product(settings)

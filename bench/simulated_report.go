@@ -20,7 +20,9 @@ import (
 type Prediction struct {
 	points     []predicted
 	costs      model.Costs
-	roundTrips [][]float64
+	slow       *Slow
+	conditions Conditions // Those that a simulation has.
+	partial    []string   // As in a Report.
 }
 
 // assumed marks a point that links and distances do not decide.
@@ -40,7 +42,9 @@ func (p Prediction) JSON(w io.Writer) error {
 			predicted
 			Costs      map[string]float64 `json:"costsSeconds"`
 			RoundTrips [][]float64        `json:"roundTripsMilliseconds,omitempty"`
-		}{true, point, costs, p.roundTrips}); err != nil {
+			Flags      string             `json:"flags,omitempty"`
+			Slow       *Slow              `json:"slow,omitempty"`
+		}{true, point, costs, p.conditions.RoundTrips, p.conditions.Flags, p.slow}); err != nil {
 			return err
 		}
 	}
@@ -49,10 +53,10 @@ func (p Prediction) JSON(w io.Writer) error {
 
 // report has the points in the form of measured ones, for their names and pictures.
 func (p Prediction) report() Report {
-	r := Report{Conditions: Conditions{Others: &Others{RoundTrips: p.roundTrips}}}
+	r := Report{Conditions: p.conditions, partial: p.partial, simulated: true}
 	for _, point := range p.points {
 		r.Points = append(r.Points, Point{
-			Setting: point.Setting, Repetitions: []Repetition{point.repetition()},
+			Setting: point.Setting, Repetitions: []Repetition{point.measured}, ByPlace: point.ByPlace,
 			PerSecond: only(point.PerSecond), P50: only(point.P50), P99: only(point.P99),
 		})
 	}
@@ -91,16 +95,28 @@ func (p Prediction) Text(w io.Writer) error {
 	p.costs.Each(func(key string, cost *time.Duration) { costs = append(costs, fmt.Sprint(key, " ", *cost)) })
 	notes = slices.Concat([]string{
 		"simulated, not measured: the real parts ran in virtual time, on a machine for each process",
-		"all points: " + r.shared(), "assumed costs: " + strings.Join(costs, ", "),
+		"all points: " + r.shared() + p.disturbances(),
+		"assumed costs: " + strings.Join(costs, ", "),
 		"suspicion: " + strings.Join(suspicions, ", "),
 	}, notes, p.warnings(), []string{
 		"No rate is promised for a row that " + assumed + ". " +
 			"docs/simulated-benchmarks.md has the error of the others.",
 	})
 	width := terminal.Width(w)
-	_, err := fmt.Fprint(w, speed.Fit(width), "\n", loads.Fit(width), "\n", r.terms(),
-		strings.Join(notes, "\n"), "\n")
+	_, err := fmt.Fprint(w, speed.Fit(width), "\n", r.placesTable(width), r.crashTable(width),
+		loads.Fit(width), "\n", r.terms(), strings.Join(notes, "\n"), "\n")
 	return err
+}
+
+// disturbances names the faults and the place of the client, each after a comma.
+func (p Prediction) disturbances() (text string) {
+	if flags := p.conditions.Flags; flags != "" {
+		text = ", " + flags
+	}
+	if s := p.slow; s != nil {
+		text += fmt.Sprintf(", %s %d times as slow from %g %% of the time on", s.Who, s.Times, 100*s.After)
+	}
+	return text
 }
 
 // warnings say where the points are not what their settings tell. Tables and captions both have them.
@@ -113,7 +129,7 @@ func (p Prediction) warnings() (all []string) {
 	varying, _ := r.dimensions()
 	var changed []string
 	for _, point := range p.points {
-		if point.LeaderChanged {
+		if point.LeaderChanged && point.At.followsLeader() {
 			changed = append(changed, strconv.Quote(strings.Join(varying.values(point.Setting), " ")))
 		}
 	}
@@ -121,7 +137,7 @@ func (p Prediction) warnings() (all []string) {
 		all = append(all, "warning: the leader changed under the load of "+strings.Join(changed, ", ")+
 			", which may since have run at a follower")
 	}
-	return append(all, r.earlyWarmUps()...)
+	return slices.Concat(all, r.earlyWarmUps(), r.partialOrders())
 }
 
 // verdict names the bottleneck.
@@ -161,7 +177,7 @@ func (p Prediction) Draw(dir string, style plot.Style) error {
 		return nil
 	}
 	r := p.report()
-	caption := r.shared() + "; simulated, on a machine for each process"
+	caption := p.disturbances() + "; simulated, on a machine for each process"
 	var marked []string
 	for _, point := range p.points {
 		if point.Assumed {
@@ -180,11 +196,11 @@ func (p Prediction) Draw(dir string, style plot.Style) error {
 	all := r.pictures()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		picture := all[name]
-		picture.Title, picture.Y.Label = picture.Title+", simulated", "simulated "+picture.Y.Label
-		picture.Conditions = strings.Join(append([]string{caption}, p.warnings()...), "; ")
+		picture.Title, picture.Y.Label = picture.Title+", simulated", r.labelled(picture.Y.Label)
+		picture.Conditions += strings.Join(append([]string{caption}, p.warnings()...), "; ")
 		if err := style.Save(dir, name, picture); err != nil {
 			return err
 		}
 	}
-	return nil
+	return r.savePlaces(dir)
 }

@@ -52,7 +52,7 @@ func measureBursts(t *testing.T, warmUp time.Duration, periods ...time.Duration)
 	defer close(over)
 	for _, period := range periods {
 		b := &bursty{period: period}
-		l := newLoad(b, 1, Setting{Size: 16, Outstanding: 64}, 0, 1, 1)
+		l := loneLoad(b, 1, Setting{Size: 16, Outstanding: 64})
 		l.aligned = true
 		c.members = append(c.members, &member{Member: b, load: l})
 		c.loads.Go(func() error { return l.run(c.ctx) })

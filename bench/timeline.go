@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -82,7 +83,7 @@ func (t *timeline) fill(now time.Duration) {
 		t.open = NewHistogram()
 	}
 	for int(now/t.width) > len(t.slices) {
-		t.slices = append(t.slices, PackHistogram(t.open))
+		t.slices = append(t.slices, packed(t.open))
 		t.open.Reset()
 	}
 }
@@ -105,6 +106,7 @@ func (t *timeline) finish(end time.Duration) ([]slice, Gap) {
 type Instant struct {
 	From      float64 `json:"fromSeconds"` // Since the beginning of the measured time.
 	PerSecond float64 `json:"messagesPerSecond"`
+	Mean      float64 `json:"latencyMeanSeconds,omitempty"`
 	P50       float64 `json:"latencyP50Seconds"`
 	P99       float64 `json:"latencyP99Seconds"`
 	Max       float64 `json:"latencyMaxSeconds"`
@@ -114,4 +116,8 @@ type Instant struct {
 type Crash struct {
 	Process process.ID `json:"process"`
 	At      float64    `json:"atSeconds"`
+	// Place is set if a simulation has lost all processes of a place. Process is the first of them.
+	Place string `json:"place,omitempty"`
 }
+
+func (c *Crash) who() string { return cmp.Or(c.Place, c.Process.String()) }

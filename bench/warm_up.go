@@ -30,7 +30,8 @@ func (c *cluster) warmUp(ctx context.Context, least time.Duration) (w warmed, er
 	if !c.run.variant(c.setting).Permission {
 		return w, nil
 	}
-	extends := c.run.ExtendWarmUp && c.setting.fillsWindowWithin(least+mostExtension)
+	onTime := c.setting.At.moves() // Its stages count from the planned end of the warm-up.
+	extends := c.run.ExtendWarmUp && !onTime && c.setting.fillsWindowWithin(least+mostExtension)
 	for begun := time.Now(); ; w.extension = time.Since(begun) {
 		w.early, err = c.inFirstWindow(ctx)
 		if err != nil || !w.early || !extends || w.extension >= mostExtension {

@@ -40,6 +40,10 @@ messages in flight. With --callers each message in flight has a goroutine, which
 calls Broadcast. With --rate the load is an open loop: messages are due at that
 rate, and latencies count from when a message is due.
 
+--conflicts, --locality, --reads, --keys and --distribution give the messages keys,
+and make some of them reads. --at can divide the load among the places of --rtt,
+and move it. A further table then has the latencies of each place.
+
 "Of the limit" compares with the machine. With one message in flight it is the
 median latency, divided by the time that an fsync and the round trips take.
 Otherwise it is the share of the bandwidth of fsynced writes, or of loopback TCP
@@ -55,7 +59,8 @@ the same order, each once.
 --simulated predicts the points for a cluster that you do not own. The real parts
 run in virtual time, and each process has a machine of its own. The table names
 the bottleneck. Trust the rows that --bandwidth or --rtt limits. The others say
-that they follow from the assumed costs, which --costs changes.
+that they follow from the assumed costs, which --costs changes. --kill and --slow
+add a fault.
 
 --kill with a list of faults measures how long a client at a follower waits when
 the leader stops, is killed, freezes, is cut off or limps, during a rolling
@@ -91,6 +96,10 @@ const benchExamples = `  paxon bench --quick
   paxon bench --simulated --variant fall+spring,chain+fall+spring --processes 5,25,99 \
     --bandwidth 100Mbit --size 4096 --outstanding 64 --fsync off
 
+  # The latency in each place against the share of conflicts, simulated.
+  paxon bench --simulated --rtt places.csv --variant fall+spring,generalized --at all \
+    --rate 10 --conflicts 0,2,25,100 --fsync on --plots plots
+
   # How long a client waits when the leader fails, beside three Raft libraries.
   paxon bench --kill all --peer all --plots plots
 
@@ -107,7 +116,7 @@ const benchExamples = `  paxon bench --quick
 
 func newBenchCommand(p cli.Program) *cobra.Command {
 	o := benchcmd.Options{Program: p}
-	o.Bench.Catalog, o.Dimensions.Catalog = p.Catalog, p.Catalog
+	o.Bench.Catalog, o.Dimensions.Catalog, o.Bench.Payload = p.Catalog, p.Catalog, p.Payload
 	c := &cobra.Command{
 		Use:     "bench",
 		Short:   "Measure throughput and latency on this machine",
@@ -124,6 +133,7 @@ func newBenchCommand(p cli.Program) *cobra.Command {
 	addTableFlags(c.Flags(), &o)
 	addPictureFlags(c.Flags(), &o)
 	addWorkloadFlags(c.Flags(), &o)
+	addMixFlags(c.Flags(), &o)
 	addStudyFlags(c.Flags(), &o)
 	addCheckFlags(c.Flags(), &o)
 	addRoundTripFlags(c.Flags(), &o)
@@ -150,7 +160,8 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.IntSliceVar(&d.Batches, "batch", nil, "maximum size of the messages in one instance, in bytes: "+
 		"a `LIST`; 1 is for a single message (default that of the variant)")
 	f.StringSliceVar(&o.At, "at", []string{string(bench.AtLeader)},
-		"processes that broadcast: a `LIST` of leader, other (one), others (all but the leader) and all")
+		"processes that broadcast: a `LIST` of leader, other (one), others (all but the leader) and all; "+
+			"or places and processes, with shares (Paris=80+p2=20) that may move (Paris/Tokyo)")
 	f.IntSliceVar(&d.Sizes, "size", []int{128}, "sizes of a message, in bytes: a `LIST`")
 	f.IntSliceVar(&d.Outstandings, "outstanding", []int{1, 64, 1024, 8192},
 		"number of messages in flight at each broadcaster: a `LIST`")
@@ -183,6 +194,8 @@ func addSimulatedFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"predict the points in virtual time, on a machine for each process, instead of measuring them")
 	f.StringVar(&o.Costs, "costs", "", "with --simulated: a YAML `FILE` with the costs of the machines, "+
 		"such as fsync: 2ms; the output lists all keys with their defaults")
+	f.StringVar(&o.Slow, "slow", "", "with --simulated: a `MACHINE` whose processor and disk take so many "+
+		"times as long, such as leader=10, or p2=10@50% from the middle of the run on")
 }
 
 func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
@@ -202,5 +215,5 @@ func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},
 		"with --table kv or engines: numbers of clients, a `LIST`")
-	f.IntVar(&o.Keys, "keys", 100_000, "with --table kv or engines: number of keys")
+	f.IntVar(&o.Keys, "keys", 100_000, "number of keys, of the load or of --table kv or engines")
 }

@@ -22,9 +22,12 @@ func TestASimulationUsesOrRefusesEachFlag(t *testing.T) {
 		"costs": saved(t, "hop: 1ms\n"), "processes": "21", "variant": "paxos", "fsync": "on", "tls": "true",
 		"window": "1", "consecutive": "true", "batch": "1", "at": "other", "size": "4096", "outstanding": "1",
 		"rate": "1000", "arrivals": "even", "bandwidth": "100Mbit", "rtt": saved(t, "a,b,1\n"),
-		"duration": "30ms", "warm-up": "20ms", "suspicion": "100ms",
+		"duration": "30ms", "warm-up": "20ms", "suspicion": "100ms", "conflicts": "50", "locality": "50",
+		"reads": "50", "keys": "5", "distribution": "zipfian", "kill": "leader@50%", "slow": "leader=3",
+		"timeline": "5ms",
 	}
 	elsewhere := []string{"simulated", "json", "curve", "plots", "width", "no-title"} // See the next tests.
+	elsewhere = append(elsewhere, "load-from")                                        // It needs --rtt.
 	figures := func(more ...string) string {
 		r := paxon(t, "", append(strings.Fields(simulatedLine), more...)...)
 		require.Zero(t, r.status, r.stderr)

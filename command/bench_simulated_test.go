@@ -17,6 +17,13 @@ func TestSimulationMistakes(t *testing.T) {
 		"--arrivals without --rate":         {"--simulated", "--arrivals", "even"},
 		"a file of costs that can be read":  {"--simulated", "--costs", "nowhere"},
 		":2: fsync: 1m: expected a time":    {"--simulated", "--costs", saved(t, "hop: 1ms\nfsync: 1m\n")},
+		"--slow without --simulated":        {"--slow", "leader=2"},
+		`--slow "leader": expected who`:     {"--simulated", "--slow", "leader"},
+		"--slow 1: expected 2 to":           {"--simulated", "--slow", "leader=1"},
+		"--slow p4@0%: expected leader or":  {"--simulated", "--slow", "p4=2"},
+		"--kill freeze: expected a process": {"--simulated", "--kill", "freeze"},
+		`--reads "some": expected 0 to 100`: {"--simulated", "--reads", "some"},
+		"--locality 80: expected --rate":    {"--simulated", "--locality", "80%"},
 		"fsink":                             {"--simulated", "--costs", saved(t, "fsink: 1ms\n")},
 		"its shared disks are in none": {
 			"--simulated", "--variant", "summer", "--rtt", saved(t, "a,b,1\n"),

@@ -22,7 +22,7 @@ func addStudyFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Kill, "kill", "", "measure how long a client waits after faults: a list of none, "+
 		"sigterm, sigkill, freeze, drop, limp, roll, pause, loop and majority, or all; "+
 		"or kill a process during each "+
-		"measurement of speed: leader@50% or other@50%")
+		"measurement of speed: leader@50% or other@50%, with --simulated also p3@50% or a place")
 	f.IntVar(&o.Bench.Busy, "busy", 0, "with a list of faults in --kill: run `N` busy programs meanwhile")
 	f.DurationVar(&o.Bench.Timeline, "timeline", 0,
 		"also show throughput and latency in slices of this `TIME` "+

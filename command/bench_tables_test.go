@@ -24,8 +24,8 @@ func TestBenchTablesMistakes(t *testing.T) {
 		"--distribution \"x\": expected zipfian, uniform, latest": {
 			"--table", "kv", "--workload", "WorkloadA", "--distribution", "x",
 		},
-		"--workload with --table wan: expected --table kv":           {"--table", "wan", "--workload", "a"},
-		"--workload and --distribution: expected --table kv with th": {"--workload", "a"},
+		"--workload with --table wan: expected --table kv": {"--table", "wan", "--workload", "a"},
+		"--workload: expected --table kv with it":          {"--workload", "a"},
 		"--size 10: expected 24 bytes or more for a workload": {
 			"--table", "kv", "--workload", "a", "--size", "10",
 		},

@@ -24,17 +24,24 @@ import (
 // The command teach builds the program for js/wasm, and runs main again in a browser. So main must arrive at
 // the same seasons without files, arguments and environment variables.
 func Main(own ...seasons.Season) {
-	os.Exit(execute(os.Args, own)) //nolint:revive // The program is this function.
+	MainWithPayload(nil, own...)
 }
 
-func execute(args []string, own []seasons.Season) (status int) {
+// MainWithPayload is Main for a program that makes the payloads of its benchmarks itself, such as the
+// commands of its application. The command bench uses them for each load with keys: see bench.Payload.
+func MainWithPayload(payload bench.Payload, own ...seasons.Season) {
+	os.Exit(execute(os.Args, payload, own)) //nolint:revive // The program is this function.
+}
+
+func execute(args []string, payload bench.Payload, own []seasons.Season) (status int) {
 	p, err := shell.NewProgram(args, own)
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "%s: the seasons that main gives to command.Main: %v\n", p.Name, err)
 		return shell.StatusUsage
 	}
+	p.Payload = payload
 	if bench.IsChild() {
-		return bench.ServeChildWith(p.Catalog, tables.Systems()...)
+		return bench.Config{Catalog: p.Catalog, Payload: payload}.ServeChild(tables.Systems()...)
 	}
 	return shell.Execute(newRootCommand(p), args)
 }

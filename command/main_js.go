@@ -2,8 +2,10 @@ package command
 
 import (
 	"fmt"
+	"math/rand/v2"
 
 	"paxon/command/internal/shell"
+	"paxon/process"
 	"paxon/seasons"
 	"paxon/teach"
 	"paxon/teach/wasm"
@@ -17,4 +19,9 @@ func Main(own ...seasons.Season) {
 		panic(fmt.Errorf("the seasons that main gives to command.Main: %w", err))
 	}
 	wasm.Serve(teach.Library{Catalog: c})
+}
+
+// MainWithPayload is Main. The page runs no benchmark, so it needs no payloads.
+func MainWithPayload(_ func(key string, at process.ID, random *rand.Rand) []byte, own ...seasons.Season) {
+	Main(own...)
 }

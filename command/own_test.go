@@ -77,7 +77,7 @@ func TestSeasonsThatCannotBeUsed(t *testing.T) {
 		change(&s)
 		_, err := shell.NewProgram(nil, []seasons.Season{s})
 		require.ErrorContains(t, err, want)
-		require.Equal(t, shell.StatusUsage, execute([]string{"x", "variants"}, []seasons.Season{s}))
+		require.Equal(t, shell.StatusUsage, execute([]string{"x", "variants"}, nil, []seasons.Season{s}))
 	}
 	_, err := shell.NewProgram(nil, []seasons.Season{just("x", every), just("x", every)})
 	require.ErrorAs(t, err, new(*catalog.SeasonError))

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
+
+	"paxon/bench/internal/keys"
 )
 
 // Records is how one client reaches a store. Read returns nil if there is no value.
@@ -31,7 +33,7 @@ type driver struct {
 	mix     workload
 	run     uint64 // A random number, to know the values of this run.
 	begun   time.Time
-	chooser chooser
+	chooser keys.Chooser
 
 	mu    sync.Mutex
 	next  uint64          // The next record to insert.
@@ -45,7 +47,7 @@ func Drive(ctx context.Context, l Load, clients []Records) (speed Speed, err err
 	d := &driver{
 		load: l, mix: workloadOf(l.Workload), run: rand.Uint64() | 1, begun: time.Now(),
 		next: uint64(l.Keys), count: uint64(l.Keys), added: map[uint64]bool{},
-		chooser: newChooser(l.Distribution, l.Keys),
+		chooser: keys.NewChooser(l.Distribution, l.Keys),
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
@@ -86,7 +88,7 @@ type driven struct {
 	*driver
 	records Records
 	client  int
-	chooser chooser
+	chooser keys.Chooser
 	value   []byte
 	times   *hdrhistogram.Histogram
 	counted int // Operations that ended in the measured time.
@@ -132,7 +134,7 @@ func (c *driven) operate(ctx context.Context) error {
 	c.mu.Lock()
 	count := c.count
 	c.mu.Unlock()
-	record := c.chooser.next(count)
+	record := c.chooser.Next(rand.Float64(), count)
 	if kind -= c.mix.insert; kind < c.mix.update {
 		return c.write(ctx, record)
 	}

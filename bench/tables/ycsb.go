@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"paxon/bench/internal/keys"
 )
 
 // workload is one of YCSB's core workloads: the shares of its operations, in percent. The rest are reads.
@@ -14,9 +16,9 @@ type workload struct {
 
 // The distributions of requests over records.
 const (
-	Zipfian = "zipfian"
-	Uniform = "uniform"
-	Latest  = "latest"
+	Zipfian = keys.Zipfian
+	Uniform = keys.Uniform
+	Latest  = keys.Latest
 )
 
 // Distributions lists the distributions.

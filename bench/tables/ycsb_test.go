@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"testing"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/internal/keys"
 )
 
 // shelfTime is how long a shelf takes, in virtual time.
@@ -153,44 +156,49 @@ func TestCheckRecord(t *testing.T) {
 // TestZipf compares frequencies with those of the distribution.
 func TestZipf(t *testing.T) {
 	const items, draws = 1000, 200_000
-	var z zipf
-	z.grow(items)
+	var z keys.Zipf
+	z.Grow(items)
 	var found [items]int
+	random := rand.New(rand.NewPCG(1, 1))
 	for range draws {
-		found[z.next()]++
+		found[z.Rank(random.Float64())]++
+	}
+	weight := func(ranks int) (sum float64) {
+		for rank := range ranks {
+			sum += 1 / math.Pow(float64(rank+1), 0.99)
+		}
+		return sum
 	}
 	for _, rank := range []int{0, 1} {
-		want := draws / (z.zeta * math.Pow(float64(rank+1), skew))
-		assert.InEpsilon(t, want, found[rank], 0.05, rank)
+		assert.InEpsilon(t, draws*(weight(rank+1)-weight(rank))/weight(items), found[rank], 0.05, rank)
 	}
 	top := 0
 	for _, n := range found[:100] {
 		top += n
 	}
-	var first zipf
-	first.grow(100)
-	assert.InEpsilon(t, draws*first.zeta/z.zeta, top, 0.05)
+	assert.InEpsilon(t, draws*weight(100)/weight(items), top, 0.05)
 }
 
 // TestChoose shows which records the distributions prefer.
 func TestChoose(t *testing.T) {
-	const keys, draws = 100, 100_000
+	const records, draws = 100, 100_000
+	random := rand.New(rand.NewPCG(1, 1))
 	for _, distribution := range Distributions() {
-		c := newChooser(distribution, keys)
-		var found [keys + 1]int
+		c := keys.NewChooser(distribution, records)
+		var found [records + 1]int
 		for range draws {
-			found[c.next(keys+1)]++
+			found[c.Next(random.Float64(), records+1)]++
 		}
 		most := slices.Max(found[:])
 		switch distribution {
 		case Uniform:
-			assert.Less(t, most, 2*draws/keys)
+			assert.Less(t, most, 2*draws/records)
 		case Latest:
-			assert.Equal(t, most, found[keys])
-			assert.Greater(t, most, 10*draws/keys)
+			assert.Equal(t, most, found[records])
+			assert.Greater(t, most, 10*draws/records)
 		case Zipfian:
-			assert.Greater(t, most, 3*draws/keys)
-			assert.Zero(t, found[keys], "only records from the beginning")
+			assert.Greater(t, most, 3*draws/records)
+			assert.Zero(t, found[records], "only records from the beginning")
 		}
 	}
 }

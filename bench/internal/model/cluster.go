@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"paxon/internal/tooling/bandwidth"
+	"paxon/machine/survey"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -28,6 +30,7 @@ type Config struct {
 	Plain     *Plain // Nil for a host like that of package node.
 	Fsync     bool   // Otherwise a record is durable once it is written.
 	TLS       bool
+	Reads     bool // The processes can read, by survey.Retrofit as in package node.
 	// Bandwidth is that of each uplink and downlink, 0 for no limit.
 	Bandwidth bandwidth.Rate
 	// RoundTrip is the distance between two processes, which it numbers from 0. It may be nil.
@@ -64,6 +67,9 @@ const sharedDisks = 3
 
 // Start runs a new cluster until all its processes have had the same leader for a time.
 func Start(ctx context.Context, config Config, steady time.Duration) (*Cluster, error) {
+	if config.Reads {
+		config.Variant = survey.Retrofit(config.Variant)
+	}
 	c := &Cluster{
 		config: config, world: sim.NewWorld(config.Processes, instant{}),
 		random: rand.New(rand.NewPCG(config.Seed, 0)),
@@ -153,8 +159,8 @@ func (c *Cluster) agreed() process.ID {
 	return leader
 }
 
-// Leader is the one that Start has found.
-func (c *Cluster) Leader() process.ID { return c.leader }
+// Leader is that of all processes. While they do not agree, it is the one that Start has found.
+func (c *Cluster) Leader() process.ID { return cmp.Or(c.agreed(), c.leader) }
 
 // LeaderChanges counts how often any process has changed its leader.
 func (c *Cluster) LeaderChanges() int { return c.changes }
@@ -173,6 +179,9 @@ func (c *Cluster) Effort() uint64 { return c.world.Steps() + c.effort }
 func (c *Cluster) Pass(ctx context.Context, d time.Duration) error {
 	return c.Run(ctx, c.Alarm(d))
 }
+
+// At calls do after a delay, outside all processes.
+func (c *Cluster) At(d time.Duration, do func()) { c.world.At(d, do) }
 
 // Alarm returns a condition for Run that holds from a delay on.
 func (c *Cluster) Alarm(d time.Duration) (rung func() bool) {

@@ -4,8 +4,8 @@
 //	Uses         seasons, for the parts; wire, for the sizes of packets and records; internal/sending, for
 //	             the rules by which a real host writes and delays packets
 //	Used by      paxon bench --simulated, and the figures of the paper
-//	Requests     Start(config), Offer(load), Run(until), Used, Reopen(p)
-//	Indications  Load.Answered
+//	Requests     Start(config), Offer(load), Run(until), Used, Kill(p), Slow(p), Reopen(p)
+//	Indications  Load.Answered, Load.Read, Load.Stable
 //
 // Properties:
 //
@@ -28,6 +28,6 @@
 //
 // Shared disks, shared memory and the rows of a table only delay their answers. They are never full.
 //
-// Assumptions: nothing is lost, and no process fails. Computing of a season's own is free, except for
+// Assumptions: no packet is lost, and no process restarts. Computing of a season's own is free, except for
 // signatures. TCP has no slow start, and no window that limits it.
 package model

@@ -61,6 +61,9 @@ func (m *machine) Send(to process.ID, p retransmit.Packet) {
 		m.own = append(m.own, p)
 		return
 	}
+	if m.streams[to-1].to.dead { // Without a connection, no bytes leave.
+		return
+	}
 	s := m.queue(to, p)
 	if s.queued-s.flushed >= sending.FlushBytes {
 		s.flush()

@@ -6,100 +6,187 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
 // Never is the time of a message that does not come.
 const Never = time.Duration(math.MaxInt64)
 
-// Load is the messages that one process broadcasts.
+// Load is the messages of one client.
 type Load struct {
 	Size int // Of a payload, in bytes.
 	Room int // The most messages in flight.
 	// Next returns when the next message is due, counted from the beginning of the load. Without it the loop
 	// is closed: a message is due as soon as there is room.
 	Next func() time.Duration
-	// Answered is called when messages are delivered at their process, with the time since they were due.
+	// Make returns the message that is due. Without it, all are zero Requests. An error ends the run.
+	Make func() (Request, error)
+	// Away is how long a message takes between the client and a process. It is nil for a load that runs
+	// inside its process, and dies with it.
+	Away func(p process.ID) time.Duration
+
+	// Answered is called when writes are delivered at their process, with the time since they were due.
 	Answered func(latency time.Duration, messages int)
+	// Read is the same for reads, which need Config.Reads.
+	Read func(latency time.Duration, messages int)
+	// Stable is the same for writes that become stable, if the variant has a partial order. It may be nil.
+	Stable func(latency time.Duration, messages int)
 }
 
-// sender submits a load.
+// Request is a message of a load.
+type Request struct {
+	Payload []byte // Nil for Load.Size bytes of 0.
+	Read    bool   // It is a linearizable read, and no write.
+	Skip    bool   // It is nothing, and gets no answer.
+}
+
+// sender submits a load. It runs at the machine, where it learns of each step of a client that is away as
+// much later as a message takes.
 type sender struct {
 	Load
 	machine  *machine
+	away     time.Duration // See Load.Away.
 	begun    time.Duration
 	next     time.Duration // When the next message of an open loop is due, since begun.
-	payload  []byte
+	zeros    []byte
 	payloads [][]byte
-	waiting  []time.Duration // When each message was due that the broadcast has not taken yet.
-	inFlight int             // With those that wait.
-	answers  []time.Duration // When each message was due that this iteration has delivered.
-	posted   bool            // A call of submit is in the mail, or a timer will post one.
+	inFlight int
+	posted   bool // A call of submit is in the mail, or a timer will post one.
+	ended    bool
+
+	writes, reads queue
 }
 
-// Offer begins the load of a process.
-func (c *Cluster) Offer(p process.ID, load Load) {
-	m := c.machines[p-1]
-	m.load = &sender{Load: load, machine: m, begun: c.Now(), payload: make([]byte, load.Size)}
-	if load.Next != nil {
-		m.load.next = load.Next()
-	}
-	m.load.plan()
+// queue has the requests that have no answer yet. They are answered in their order.
+type queue struct {
+	all   []pending
+	begun int // The parts have taken so many,
+	done  int // and have answered so many in this iteration.
 }
+
+type pending struct {
+	due     time.Duration
+	payload []byte
+}
+
+// Offer begins a load at a process. After a call of end, its client is gone.
+func (c *Cluster) Offer(p process.ID, load Load) (end func()) {
+	s := &sender{Load: load, begun: c.Now(), zeros: make([]byte, load.Size)}
+	s.connect(c.machines[p-1])
+	if load.Next != nil {
+		s.next = load.Next()
+	}
+	s.plan()
+	return s.end
+}
+
+func (s *sender) connect(to *machine) {
+	s.machine, to.loads = to, append(to.loads, s)
+	if s.Away != nil {
+		s.away = s.Away(to.id)
+	}
+}
+
+func (s *sender) end() {
+	s.machine.cluster.inFlight -= s.inFlight
+	s.inFlight, s.ended = 0, true
+}
+
+// now is when a message has left the client that reaches the machine now.
+func (s *sender) now() time.Duration { return s.machine.Now() - s.away }
 
 // plan has submit called when there is something to submit.
 func (s *sender) plan() {
 	m := s.machine
-	switch delay := s.next - (m.Now() - s.begun); {
-	case s.posted:
-	case len(s.waiting) > 0: // The broadcast is full.
+	switch {
+	case s.posted || s.ended:
+	case s.writes.begun < len(s.writes.all): // The broadcast is full.
 		s.posted = true
 		m.After(time.Millisecond, s.submit)
 	case s.inFlight == s.Room || s.next == Never:
-	case delay <= 0:
+	case s.begun+s.next <= s.now():
 		s.posted = true
 		m.post(s.submit)
 	default:
 		s.posted = true
-		m.After(delay, s.submit)
+		m.After(s.begun+s.next-s.now(), s.submit)
 	}
 }
 
-// submit broadcasts all that is due and has room.
+// submit hands all to the parts that is due and has room.
 func (s *sender) submit() {
-	m, c := s.machine, s.machine.cluster
+	s.take()
+	s.broadcast()
+	s.read()
+	s.posted = false
+	s.plan()
+}
+
+// take puts all into the queues that is due and has room.
+func (s *sender) take() {
+	c := s.machine.cluster
 	if c.inFlight == 0 {
-		c.answered = m.Now()
+		c.answered = c.Now()
 	}
 	room := s.Room
 	if plain := c.config.Plain; plain != nil {
-		room = min(room, s.inFlight-len(s.waiting)+plain.Calls)
+		room = min(room, s.inFlight-len(s.writes.all)+s.writes.begun+plain.Calls)
 	}
-	for ; s.inFlight < room && s.next <= m.Now()-s.begun; s.inFlight++ {
-		due := m.Now()
+	for s.inFlight < room && s.next <= s.now()-s.begun && !s.ended {
+		r, due := s.request(), s.now()
 		if s.Next != nil {
 			due, s.next = s.begun+s.next, s.Next()
 		}
-		s.waiting = append(s.waiting, due)
+		if r.Skip {
+			continue
+		}
+		to := &s.writes
+		if r.Read {
+			to = &s.reads
+		}
+		to.all = append(to.all, pending{due, r.Payload})
+		s.inFlight++
 		c.inFlight++
 	}
-	due := s.waiting
-	for len(s.payloads) < len(due) {
-		s.payloads = append(s.payloads, s.payload)
+}
+
+func (s *sender) request() (r Request) {
+	if s.Make != nil {
+		var err error
+		r, err = s.Make()
+		s.machine.cluster.fail(err)
 	}
-	taken, o := m.parts.TOB().BroadcastAll(s.payloads[:len(due)], func(first, count int, o tob.Outcome) {
+	if r.Payload == nil {
+		r.Payload = s.zeros
+	}
+	return r
+}
+
+func (s *sender) broadcast() {
+	m, waiting := s.machine, s.writes.all[s.writes.begun:]
+	s.payloads = s.payloads[:0]
+	for _, w := range waiting {
+		s.payloads = append(s.payloads, w.payload)
+	}
+	taken, o := m.parts.TOB().BroadcastAll(s.payloads, func(_, count int, o tob.Outcome) {
 		if o.Status != tob.Delivered {
 			s.reject(o)
 		}
-		s.answers = append(s.answers, due[first:first+count]...)
+		s.writes.done += count
 	})
 	if o.Status != tob.Pending && o.Status != tob.Full {
 		s.reject(o)
 	}
 	m.charge(time.Duration(taken) * m.costs.Broadcast)
 	m.waiting += taken
-	s.waiting, s.posted = due[taken:], false
-	s.plan()
+	s.writes.begun += taken
+	if s.Stable == nil || !m.cluster.config.Variant.Preordered || !m.keepsHistory() {
+		return
+	}
+	for _, w := range waiting[:taken] {
+		m.unstable = append(m.unstable, func() { s.Stable(m.Now()+m.spent+s.away-w.due, 1) })
+	}
 }
 
 func (s *sender) reject(o tob.Outcome) {
@@ -107,23 +194,72 @@ func (s *sender) reject(o tob.Outcome) {
 		"%v answers that a message is %v: expected that it delivers all messages", s.machine.id, o.Status))
 }
 
-// tell passes on the answers of an iteration that has ended.
+// read begins one read for all that wait, unless one is in flight. So does node.Node.AwaitLatest.
+func (s *sender) read() {
+	m, q := s.machine, &s.reads
+	if q.begun > q.done || q.begun == len(q.all) {
+		return
+	}
+	if !m.keepsHistory() {
+		m.cluster.fail(fmt.Errorf("a read at %v, which keeps no history: expected a load at learners", m.id))
+		return
+	}
+	q.begun = len(q.all)
+	m.reads.Read(func(register.Instance) {
+		q.done = q.begun
+		s.read()
+	})
+}
+
+// tell passes on the answers of an iteration that has ended. A client that is away gets them later, and its
+// next messages need as long again.
 func (s *sender) tell() {
 	const messagesInEffort = 16
-	if len(s.answers) == 0 {
+	if s.writes.done+s.reads.done == 0 {
 		return
 	}
 	c := s.machine.cluster
+	writes, reads := s.writes.pop(), s.reads.pop()
+	answers := len(writes) + len(reads)
+	c.effort += uint64(answers / messagesInEffort)
+	c.answered = c.Now()
+	s.after(s.away, func() {
+		report(writes, c.Now(), s.Answered)
+		report(reads, c.Now(), s.Read)
+	})
+	s.after(2*s.away, func() {
+		s.inFlight -= answers
+		c.inFlight -= answers
+		if s.machine.dead {
+			s.take() // The client does not know yet.
+		}
+		s.plan()
+	})
+}
+
+// after calls do after a delay, unless the client is gone by then.
+func (s *sender) after(delay time.Duration, do func()) {
+	if delay > 0 {
+		s.machine.world.At(delay, func() { s.after(0, do) })
+	} else if !s.ended {
+		do()
+	}
+}
+
+// pop takes those requests away that are done.
+func (q *queue) pop() []pending {
+	done := q.all[:q.done]
+	*q = queue{all: q.all[q.done:], begun: q.begun - q.done}
+	return done
+}
+
+// report tells the latencies of answers, once for those that were due together.
+func report(answers []pending, now time.Duration, to func(latency time.Duration, messages int)) {
 	first := 0
-	for i, due := range s.answers {
-		if i+1 == len(s.answers) || s.answers[i+1] != due {
-			s.Answered(c.Now()-due, i+1-first)
+	for i, a := range answers {
+		if i+1 == len(answers) || answers[i+1].due != a.due {
+			to(now-a.due, i+1-first)
 			first = i + 1
 		}
 	}
-	s.inFlight -= len(s.answers)
-	c.inFlight -= len(s.answers)
-	c.effort += uint64(len(s.answers) / messagesInEffort)
-	c.answered, s.answers = c.Now(), s.answers[:0]
-	s.plan()
 }

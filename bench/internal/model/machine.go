@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"paxon/internal/sending"
+	"paxon/machine/survey"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -20,7 +21,11 @@ type machine struct {
 	world   *sim.World
 	id      process.ID
 	parts   *seasons.Process
+	reads   *survey.Reads // Nil without Config.Reads.
 	used    Usage
+
+	dead     bool
+	slowness time.Duration // A factor of all costs.
 
 	processor, uplink, downlink, disk device
 
@@ -30,7 +35,8 @@ type machine struct {
 	spent    time.Duration // What the iteration has cost so far.
 	received int           // Packets in the iteration.
 	own      []retransmit.Packet
-	load     *sender // Nil without one.
+	loads    []*sender
+	unstable []func() // What to call when each write of the loads is stable, in their order.
 
 	// The links.
 	streams   []*stream // By receiver.
@@ -47,7 +53,7 @@ type machine struct {
 func newMachine(c *Cluster, id process.ID) *machine {
 	m := &machine{cluster: c, costs: &c.config.Costs, world: c.world, id: id, delays: sending.NewDelays()}
 	m.store = store{machine: m, records: map[process.Space]map[uint64]process.Record{}}
-	m.row.machine = m
+	m.row.machine, m.slowness = m, 1
 	return m
 }
 
@@ -64,8 +70,28 @@ func (m *machine) build(h *sim.Host) sim.Actor {
 	if c.config.Plain == nil {
 		offer.Ordered = func(process.ID) bool { return true }
 	}
-	m.parts = c.config.Variant.Build(offer, c.config.Options)
+	variant := c.config.Variant
+	if variant.Preordered {
+		offer.Stable = m.stable
+	}
+	if c.config.Reads {
+		variant.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+			m.reads = survey.Of(h)
+			return c.config.Variant.Broadcast(h, parts)
+		}
+	}
+	m.parts = variant.Build(offer, c.config.Options)
 	return m
+}
+
+func (m *machine) keepsHistory() bool { return m.cluster.config.Variant.Roles.Keeps(m.id) }
+
+// stable takes a message that has become stable. Those of this process do so in their order.
+func (m *machine) stable(b tob.Broadcast) {
+	if b.Client.Process == m.id && len(m.unstable) > 0 {
+		m.unstable[0]()
+		m.unstable = m.unstable[1:]
+	}
 }
 
 // Start implements sim.Actor.
@@ -96,21 +122,31 @@ func (m *machine) After(d time.Duration, fire func()) (cancel func()) {
 }
 
 // charge adds a cost to the iteration.
-func (m *machine) charge(cost time.Duration) { m.spent += m.cluster.vary(cost) }
+func (m *machine) charge(cost time.Duration) { m.spent += m.takes(cost) }
+
+// takes is how long work of a cost takes on this machine, this time.
+func (m *machine) takes(cost time.Duration) time.Duration { return m.slowness * m.cluster.vary(cost) }
 
 // post has a call run in the next iteration.
 func (m *machine) post(call func()) {
+	if m.dead {
+		return
+	}
 	m.mail = append(m.mail, call)
 	if !m.running {
 		m.running = true
-		m.work(m.cluster.vary(m.costs.Wake), m.iterate)
+		m.work(m.takes(m.costs.Wake), m.iterate)
 	}
 }
 
 // work occupies the processor.
 func (m *machine) work(takes time.Duration, then func()) {
 	m.processor.book(m.Now(), takes)
-	m.world.At(takes, then)
+	m.world.At(takes, func() {
+		if !m.dead {
+			then()
+		}
+	})
 }
 
 // iterate runs an iteration of the event loop.
@@ -132,8 +168,8 @@ func (m *machine) iterate() {
 }
 
 func (m *machine) end() {
-	if m.load != nil {
-		m.load.tell()
+	for _, s := range m.loads {
+		s.tell()
 	}
 	m.prune()
 	if m.running = len(m.mail) > 0; m.running {

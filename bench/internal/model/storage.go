@@ -103,7 +103,7 @@ func (s *store) sync() {
 		return
 	}
 	s.waiting, s.syncing = group{}, true
-	takes := m.cluster.vary(m.costs.Fsync + forBytes(m.costs.FsyncMB, all.bytes))
+	takes := m.takes(m.costs.Fsync + forBytes(m.costs.FsyncMB, all.bytes))
 	m.disk.book(m.Now(), takes)
 	m.world.At(takes, func() {
 		m.used.Fsyncs++
@@ -128,7 +128,7 @@ func (m *machine) prune() {
 	}
 	below := m.parts.TOB().Next()
 	for _, other := range c.machines {
-		if c.config.Variant.Roles.Keeps(other.id) {
+		if other.keepsHistory() && !other.dead {
 			below = min(below, other.parts.TOB().Next())
 		}
 	}

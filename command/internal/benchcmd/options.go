@@ -1,6 +1,7 @@
 package benchcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -33,6 +34,7 @@ type Options struct {
 	TableOptions
 	PictureOptions
 	WorkloadOptions
+	MixOptions
 	StudyOptions
 	CheckOptions
 	RoundTripOptions
@@ -67,8 +69,8 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 		return o.runTables(ctx, out, notes)
 	case o.given("figure"):
 		return o.runFigures(ctx, out, notes)
-	case o.given("workload"), o.given("distribution"):
-		return cli.Usagef("--workload and --distribution: expected --table kv with them")
+	case o.given("workload"):
+		return cli.Usagef("--workload: expected --table kv with it")
 	}
 	return o.runPoints(ctx, out, notes)
 }
@@ -96,7 +98,7 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 	if err := o.planStudy(); err != nil {
 		return err
 	}
-	if err := o.planDimensions(); err != nil {
+	if err := cmp.Or(o.planMixes(), o.planDimensions()); err != nil {
 		return err
 	}
 	o.Bench.Settings = o.Dimensions.Settings()

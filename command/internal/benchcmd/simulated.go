@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
@@ -18,6 +20,8 @@ import (
 type SimulatedOptions struct {
 	Simulated bool
 	Costs     string // A file.
+	Slow      string
+	slow      *bench.Slow
 }
 
 // forSimulations are the flags that go with --simulated.
@@ -25,22 +29,25 @@ func forSimulations() []string {
 	return []string{
 		"simulated", "costs", "processes", "variant", "fsync", "tls", "window", "consecutive", "batch", "at",
 		"size", "outstanding", "rate", "arrivals", "curve", "bandwidth", "rtt", "duration", "warm-up",
-		"suspicion", "json", "plots", "width", "no-title",
+		"suspicion", "json", "plots", "width", "no-title", "conflicts", "locality", "reads", "keys",
+		"distribution", "kill", "slow", "timeline", "load-from",
 	}
 }
 
 // checkSimulated refuses the flags that a simulation cannot honour, and those that need one.
 func (o *Options) checkSimulated() error {
 	if !o.Simulated {
-		if o.given("costs") {
-			return cli.Usagef("--costs without --simulated: expected both")
+		for _, flag := range []string{"costs", "slow"} {
+			if o.given(flag) {
+				return cli.Usagef("--%s without --simulated: expected both", flag)
+			}
 		}
 		return nil
 	}
 	for _, flag := range o.Given {
 		if !slices.Contains(forSimulations(), flag) {
 			return cli.Usagef("--simulated and --%s: expected one of them, because a simulation has one "+
-				"undisturbed run of each point, and no real processes", flag)
+				"run of each point, and no real processes", flag)
 		}
 	}
 	switch {
@@ -48,6 +55,32 @@ func (o *Options) checkSimulated() error {
 		return cli.Usagef("--arrivals without --rate or --curve: expected one of them too")
 	case o.given("costs") && o.Costs == "":
 		return cli.Usagef(`--costs "": expected the name of a file`)
+	case len(faultsIn(o.Kill)) > 0:
+		return cli.Usagef("--simulated and --kill %s: expected a process or a place with a time, such as "+
+			"leader@50%%, because a list of faults needs real processes", o.Kill)
+	}
+	return nil
+}
+
+// planSlow reads leader=10, or leader=10@50%.
+func (o *Options) planSlow() error {
+	if !o.given("slow") {
+		return nil
+	}
+	machine, after, timed := cutTime(o.Slow)
+	who, factor, _ := strings.Cut(machine, "=")
+	times, err := strconv.Atoi(factor)
+	if err != nil || !timed && strings.Contains(o.Slow, "@") {
+		return cli.Usagef("--slow %q: expected who is how many times as slow, and perhaps from when on, "+
+			"such as leader=10 or p2=10@50%%", o.Slow)
+	}
+	o.slow = &bench.Slow{Who: bench.At(who), Times: times}
+	if timed && after > 0 {
+		if o.Curve {
+			return cli.Usagef("--slow %s and --curve: expected a machine that is slow all the time", o.Slow)
+		}
+		o.slow.After = after
+		o.watchFault()
 	}
 	return nil
 }
@@ -63,7 +96,7 @@ func (o *Options) mostProcesses() int {
 // checkPoints checks the configuration of a simulation or a measurement.
 func (o *Options) checkPoints() error {
 	if o.Simulated {
-		return bench.Simulation{}.Check(o.Bench)
+		return bench.Simulation{Slow: o.slow}.Check(o.Bench)
 	}
 	return o.Bench.Check()
 }
@@ -78,7 +111,9 @@ func (o *Options) runSimulated(ctx context.Context, out, notes io.Writer) error 
 		return err
 	}
 	defer results.discard()
-	s := bench.Simulation{Costs: o.Costs, FixedWarmUp: o.given("warm-up"), FixedDuration: o.given("duration")}
+	s := bench.Simulation{
+		Costs: o.Costs, Slow: o.slow, FixedWarmUp: o.given("warm-up"), FixedDuration: o.given("duration"),
+	}
 	if o.Curve {
 		s.Curve = &bench.Curve{Rates: o.CurveRates}
 	}
@@ -95,6 +130,9 @@ func (o *Options) runSimulated(ctx context.Context, out, notes io.Writer) error 
 	bar.Clear()
 	if wrong, ok := errors.AsType[*node.ConfigError](err); ok {
 		return cli.Usagef("--costs: %w", wrong)
+	}
+	if wrong, ok := errors.AsType[*bench.ConfigError](err); ok && prediction.Len() == 0 {
+		return cli.Usagef("--%w", wrong)
 	}
 	if prediction.Len() == 0 {
 		return err

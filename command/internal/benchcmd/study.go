@@ -1,6 +1,7 @@
 package benchcmd
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -40,7 +41,7 @@ func (o *Options) planStudy() error {
 	default:
 		return cli.Usagef("--arrivals %q: expected poisson or even", o.Arrivals)
 	}
-	if err := o.planKill(); err != nil {
+	if err := cmp.Or(o.planKill(), o.planSlow()); err != nil {
 		return err
 	}
 	if err := o.planDelays(); err != nil {
@@ -68,15 +69,26 @@ func (o *Options) planKill() error {
 	if o.faults = faultsIn(o.Kill); len(o.faults) > 0 {
 		return o.planFaults()
 	}
-	who, when, ok := strings.Cut(o.Kill, "@")
-	share, percent := strings.CutSuffix(when, "%")
-	after, err := strconv.ParseFloat(share, 64)
-	if !ok || !percent || err != nil || !(after >= 0 && after <= 100) ||
-		!slices.Contains([]string{string(bench.AtLeader), string(bench.AtOther)}, who) {
+	who, after, ok := cutTime(o.Kill)
+	if !ok {
 		return cli.Usagef("--kill %q: expected leader@50%% or other@50%%, with 0%% to 100%% of --duration; "+
 			"or a list of %v, or all", o.Kill, bench.Faults())
 	}
-	o.Bench.Kill = &bench.Kill{Who: bench.At(who), After: after / 100}
+	o.Bench.Kill = &bench.Kill{Who: bench.At(who), After: after}
+	o.watchFault()
+	return nil
+}
+
+// cutTime reads a text such as leader@50%, and returns the time as a share of --duration.
+func cutTime(text string) (who string, after float64, ok bool) {
+	who, when, timed := strings.Cut(text, "@")
+	share, percent := strings.CutSuffix(when, "%")
+	after, err := strconv.ParseFloat(share, 64)
+	return who, after / 100, timed && percent && err == nil && after >= 0 && after <= 100
+}
+
+// watchFault sets the flags that were not given, so that a run shows the time before and after a fault.
+func (o *Options) watchFault() {
 	if !o.given("duration") {
 		o.Bench.Duration = killDuration
 	}
@@ -86,7 +98,6 @@ func (o *Options) planKill() error {
 	if !o.given("outstanding") && !o.given("rate") {
 		o.Dimensions.Outstandings = []int{killLoad}
 	}
-	return nil
 }
 
 // warmUpTrips is for how many of the longest round trips a load runs at least before it is measured with
@@ -115,6 +126,7 @@ func (o *Options) planDelays() error {
 	if err := o.refuseDisks(); err != nil {
 		return err
 	}
+	o.Bench.Places = places
 	o.Bench.RoundTrip = func(a, b int) time.Duration { // Further processes go round the places again.
 		return o.RoundTrips.RoundTrip(a%len(places), b%len(places))
 	}

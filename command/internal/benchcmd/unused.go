@@ -27,7 +27,8 @@ func (o *Options) warn(notes io.Writer) {
 		}
 	}
 	idle(!figure && !table("wan", "isolation", "kv"), "without --table wan, isolation or kv", "etcd")
-	idle(!figure && !table("kv", "engines"), "without --table kv or engines", "clients", "keys")
+	idle(!figure && !table("kv", "engines"), "without --table kv or engines", "clients")
+	idle(!points && !figure && !table("kv", "engines"), "on a table other than kv or engines", "keys")
 	idle(!figure && !table("wan"), "without --figure or --table wan", "scale")
 	idle(points || figure && o.Scale == string(figures.Machine), "without a simulated --figure", "seeds")
 	idle(figure && o.Scale == string(figures.Paper), "with --scale paper, which is simulated",

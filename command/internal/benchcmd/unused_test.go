@@ -15,7 +15,8 @@ func TestIdleFlagsAreNamed(t *testing.T) {
 		given, want string
 		set         func(*Options)
 	}{
-		{modal + " window", modal, func(*Options) {}},
+		{modal + " window", strings.Replace(modal, " keys", "", 1), func(*Options) {}},
+		{"table keys", "keys", func(o *Options) { o.Table = "wan" }},
 		{"table etcd clients keys scale", "", func(o *Options) { o.Table = "all" }},
 		{"table etcd clients scale", "etcd scale", func(o *Options) { o.Table = "engines" }},
 		{"figure scale seeds repeat", "repeat", func(o *Options) { o.Scale = "paper" }},

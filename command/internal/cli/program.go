@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"paxon/internal/text"
 	"paxon/node"
 	"paxon/node/storage"
+	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/seasons/winter"
@@ -20,6 +22,8 @@ import (
 type Program struct {
 	Name    string           // Of its file.
 	Catalog *catalog.Catalog // The variants that it knows, nil for those without seasons of one's own.
+	// Payload is bench.Config.Payload. It may be nil.
+	Payload func(key string, at process.ID, random *rand.Rand) []byte
 }
 
 // Everything is the --variant, --part or --faults that stands for all there are.
