@@ -130,15 +130,10 @@ func (t *trial) warmUp(ctx context.Context, afterFirstWindow bool) (changes int,
 // passFirstWindow broadcasts single short messages. A variant with permission for fast writes has none for
 // the first window of instances, which a heavy load would take long to pass.
 func (t *trial) passFirstWindow(ctx context.Context, at process.ID) error {
-	all, sent, answered := int(t.setting.Window)+1, 0, 0
+	all, answered := int(t.setting.Window)+1, 0
 	t.cluster.Offer(at, model.Load{
-		Size: MinSize, Room: 1, Answered: func(_ time.Duration, messages int) { answered += messages },
-		Next: func() time.Duration {
-			if sent++; sent > all {
-				return model.Never
-			}
-			return 0
-		},
+		Size: MinSize, Room: 1, Next: model.Burst(all),
+		Answered: func(_ time.Duration, messages int) { answered += messages },
 	})
 	return t.cluster.Run(ctx, func() bool { return answered == all })
 }
@@ -158,13 +153,16 @@ func (t *trial) offer(from *source) {
 	}
 	load := model.Load{
 		Size: s.Size, Room: s.mostOutstanding(),
-		Answered: take(Delivered), Read: take(Read), Stable: take(Stable),
+		Answered: take(Delivered), Read: take(Read),
 		Make: func() (model.Request, error) {
 			if s.Mix.Keyed {
 				return from.take(make([]byte, s.Size))
 			}
 			return from.take(nil)
 		},
+	}
+	if t.run.variant(s).Preordered {
+		load.Stable = take(Stable)
 	}
 	if from.pace != nil {
 		load.Next = func() time.Duration { return from.pace.next }

@@ -3,7 +3,7 @@
 //
 //	Implements   Survey: variants with their best leaders; Models: the same delays by formula;
 //	             Advise: the variant to take
-//	Uses         compositions on package sim; rtt.Matrix
+//	Uses         the model of the simulated benchmark, without costs; rtt.Matrix
 //	Used by      paxon bench --table regions (package tables), and paxon variants --latency
 //
 // A latency lasts from a broadcast to its delivery at the same process. The time until the message is stable

@@ -80,12 +80,13 @@ func (c Cluster) Collided() (Latencies, error) {
 	for place := range c.Layout.Names {
 		r := c.start()
 		p := r.broadcaster(place)
-		begun, before := r.world.Now(), r.stable[p]
+		begun, before := r.cluster.Now(), r.cluster.StableAt(p)
 		for other := range c.Layout.Names {
-			r.world.At(max(0, c.Layout.way(place, other)-time.Nanosecond), func() { r.broadcast(other, 0) })
+			justBefore := max(0, c.Layout.way(place, other)-time.Nanosecond)
+			r.cluster.At(justBefore, func() { r.broadcast(other, 0) })
 		}
-		r.until(func() bool { return r.stable[p] > before })
-		all = append(all, []time.Duration{r.world.Now() - begun})
+		r.until(func() bool { return r.cluster.StableAt(p) > before })
+		all = append(all, []time.Duration{r.cluster.Now() - begun})
 		if _, err := r.end(); err != nil {
 			return nil, err
 		}

@@ -44,7 +44,7 @@ func electing(p elected) []seasons.Variant {
 
 func TestRG3Completeness(t *testing.T) {
 	_, _, err := Survey(t.Context(), rtt.CASPaxos(), electing(0))
-	require.ErrorContains(t, err, "paxos: with p1 in West US 2, broadcasts are in flight after")
+	require.ErrorContains(t, err, "paxos: with p1 in West US 2, none of 1 messages in flight was answered")
 
 	results, left, err := Survey(t.Context(), rtt.CASPaxos(), electing(2))
 	require.NoError(t, err)

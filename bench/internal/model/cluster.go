@@ -28,9 +28,12 @@ type Config struct {
 	Processes int // A number that the variant takes.
 	Costs     Costs
 	Plain     *Plain // Nil for a host like that of package node.
-	Fsync     bool   // Otherwise a record is durable once it is written.
-	TLS       bool
-	Reads     bool // The processes can read, by survey.Retrofit as in package node.
+	// Free is for machines that are never busy. A packet takes its way, and an fsync takes Costs.Fsync. All
+	// other costs must be 0. Such a cluster has no faults, and counts no Usage.
+	Free  bool
+	Fsync bool // Otherwise a record is durable once it is written.
+	TLS   bool
+	Reads bool // The processes can read, by survey.Retrofit as in package node.
 	// Bandwidth is that of each uplink and downlink, 0 for no limit.
 	Bandwidth bandwidth.Rate
 	// RoundTrip is the distance between two processes, which it numbers from 0. It may be nil.
@@ -65,16 +68,17 @@ type Cluster struct {
 // sharedDisks is how many a variant with shared disks or memory has.
 const sharedDisks = 3
 
-// Start runs a new cluster until all its processes have had the same leader for a time.
+// Start runs a new cluster until all its processes have had the same leader for a time. With a time of 0,
+// it returns at once.
 func Start(ctx context.Context, config Config, steady time.Duration) (*Cluster, error) {
 	if config.Reads {
 		config.Variant = survey.Retrofit(config.Variant)
 	}
 	c := &Cluster{
-		config: config, world: sim.NewWorld(config.Processes, instant{}),
+		config: config, world: sim.NewWorld(config.Processes, driver{&config}),
 		random: rand.New(rand.NewPCG(config.Seed, 0)),
 	}
-	if err := c.makeCodecs(); err != nil {
+	if err := c.makeCodecs(); err != nil && !config.Free { // A free machine encodes nothing.
 		return nil, fmt.Errorf("%s: %w", config.Variant.Name, err)
 	}
 	c.world.Seed = config.Seed
@@ -134,6 +138,9 @@ func (c *Cluster) size(codec *wire.Codec, p retransmit.Packet) int {
 }
 
 func (c *Cluster) elect(ctx context.Context, steady time.Duration) error {
+	if steady == 0 {
+		return nil
+	}
 	for c.Now() < c.config.Patience+steady {
 		before, changes := c.agreed(), c.changes
 		if err := c.Pass(ctx, steady); err != nil {
@@ -161,6 +168,15 @@ func (c *Cluster) agreed() process.ID {
 
 // Leader is that of all processes. While they do not agree, it is the one that Start has found.
 func (c *Cluster) Leader() process.ID { return cmp.Or(c.agreed(), c.leader) }
+
+// LeaderOf is the leader as one process sees it, 0 if it knows none.
+func (c *Cluster) LeaderOf(p process.ID) process.ID {
+	leader, _ := c.machines[p-1].parts.Leader()
+	return leader
+}
+
+// StableAt is how many messages have become stable at a process, if Load.Stable is called in this cluster.
+func (c *Cluster) StableAt(p process.ID) int { return c.machines[p-1].stables }
 
 // LeaderChanges counts how often any process has changed its leader.
 func (c *Cluster) LeaderChanges() int { return c.changes }
@@ -244,14 +260,13 @@ func (c *Cluster) vary(d time.Duration) time.Duration {
 	return d - spread + time.Duration(c.random.Int64N(int64(2*spread+1)))
 }
 
-// instant is the driver of the world. The machines have links and disks of their own.
-type instant struct{}
-
-// Message and the other methods implement sim.Driver.
-func (instant) Message(_, _ process.ID, _ retransmit.Packet) []time.Duration { return nil }
-
-func (instant) Disk(process.ID) time.Duration { return 0 }
-func (instant) Survives(process.ID, int) int  { return 0 }
+// way is how long a packet travels from one machine to another, besides the time on their links.
+func (c *Config) way(from, to process.ID) time.Duration {
+	if c.RoundTrip == nil {
+		return c.Costs.Hop
+	}
+	return c.Costs.Hop + c.RoundTrip(int(from-1), int(to-1))/2
+}
 
 // Reopen crashes a process and builds its parts again. It returns how much these have read of its storage.
 // The cluster cannot run afterwards.

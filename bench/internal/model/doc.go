@@ -3,7 +3,7 @@
 //	Implements   Cluster: a machine for each process, on a sim.World; Costs
 //	Uses         seasons, for the parts; wire, for the sizes of packets and records; internal/sending, for
 //	             the rules by which a real host writes and delays packets
-//	Used by      paxon bench --simulated, and the figures of the paper
+//	Used by      paxon bench --simulated, the figures of the paper, and package regions
 //	Requests     Start(config), Offer(load), Run(until), Used, Kill(p), Slow(p), Reopen(p)
 //	Indications  Load.Answered, Load.Read, Load.Stable
 //
@@ -24,7 +24,7 @@
 // The uplink and the downlink carry the pieces of their connections in turns, as package bandwidth does in
 // real time. The disk runs one fsync at a time, for all records that were put during the one before.
 //
-// Config.Plain switches to the simpler host of the paper.
+// Config.Plain switches to the simpler host of the paper, and Config.Free to machines without costs.
 //
 // Shared disks, shared memory and the rows of a table only delay their answers. They are never full.
 //

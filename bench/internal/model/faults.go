@@ -51,7 +51,7 @@ func (s *sender) ask(m *machine) {
 	}
 	way := s.Away(m.id)
 	s.after(way, func() {
-		if leader, _ := m.parts.Leader(); leader != m.id {
+		if m.cluster.LeaderOf(m.id) != m.id {
 			s.after(way+askAgain, func() { s.ask(m) })
 			return
 		}

@@ -37,11 +37,7 @@ const tlsRecord, tlsOverhead = 16 << 10, 22
 // connect makes the streams to all processes.
 func (m *machine) connect() {
 	for _, to := range m.cluster.machines {
-		s := &stream{from: m, to: to, delay: m.costs.Hop}
-		if roundTrip := m.cluster.config.RoundTrip; roundTrip != nil {
-			s.delay += roundTrip(int(m.id-1), int(to.id-1)) / 2
-		}
-		m.streams = append(m.streams, s)
+		m.streams = append(m.streams, &stream{from: m, to: to, delay: m.cluster.config.way(m.id, to.id)})
 	}
 }
 

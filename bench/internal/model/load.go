@@ -22,6 +22,9 @@ type Load struct {
 	Next func() time.Duration
 	// Make returns the message that is due. Without it, all are zero Requests. An error ends the run.
 	Make func() (Request, error)
+	// OwnClient broadcasts under a tob.Client of the load, and not under that of the process. The messages of
+	// one client all conflict.
+	OwnClient bool
 	// Away is how long a message takes between the client and a process. It is nil for a load that runs
 	// inside its process, and dies with it.
 	Away func(p process.ID) time.Duration
@@ -30,7 +33,8 @@ type Load struct {
 	Answered func(latency time.Duration, messages int)
 	// Read is the same for reads, which need Config.Reads.
 	Read func(latency time.Duration, messages int)
-	// Stable is the same for writes that become stable, if the variant has a partial order. It may be nil.
+	// Stable is the same for writes that become stable, if the variant has a partial order, or with
+	// Config.Free. Otherwise it must be nil.
 	Stable func(latency time.Duration, messages int)
 }
 
@@ -54,6 +58,7 @@ type sender struct {
 	inFlight int
 	posted   bool // A call of submit is in the mail, or a timer will post one.
 	ended    bool
+	own      tob.Broadcast // With OwnClient: the last message.
 
 	writes, reads queue
 }
@@ -169,7 +174,7 @@ func (s *sender) broadcast() {
 	for _, w := range waiting {
 		s.payloads = append(s.payloads, w.payload)
 	}
-	taken, o := m.parts.TOB().BroadcastAll(s.payloads, func(_, count int, o tob.Outcome) {
+	taken, o := s.broadcastAll(s.payloads, func(_, count int, o tob.Outcome) {
 		if o.Status != tob.Delivered {
 			s.reject(o)
 		}
@@ -181,11 +186,41 @@ func (s *sender) broadcast() {
 	m.charge(time.Duration(taken) * m.costs.Broadcast)
 	m.waiting += taken
 	s.writes.begun += taken
-	if s.Stable == nil || !m.cluster.config.Variant.Preordered || !m.keepsHistory() {
+	if s.Stable == nil || !m.keepsHistory() {
 		return
 	}
 	for _, w := range waiting[:taken] {
-		m.unstable = append(m.unstable, func() { s.Stable(m.Now()+m.spent+s.away-w.due, 1) })
+		tell := func() { s.Stable(m.Now()+m.spent+s.away-w.due, 1) }
+		m.unstable[s.own.Client] = append(m.unstable[s.own.Client], tell)
+	}
+}
+
+// broadcastAll is tob.TOB.BroadcastAll under the client of the load.
+func (s *sender) broadcastAll(payloads [][]byte, done tob.Done) (taken int, o tob.Outcome) {
+	at := s.machine.parts.TOB()
+	if !s.OwnClient {
+		return at.BroadcastAll(payloads, done)
+	}
+	if s.own.Sequence == 0 {
+		s.own.Client = at.Client()
+	}
+	for i, payload := range payloads {
+		next := tob.Broadcast{Client: s.own.Client, Sequence: s.own.Sequence + 1, Payload: payload}
+		if o := at.BroadcastOne(next, done); o.Status != tob.Pending {
+			return i, o
+		}
+		s.own = next
+	}
+	return len(payloads), tob.Outcome{Status: tob.Pending}
+}
+
+// Burst is a Load.Next for so many messages that are all due at the beginning.
+func Burst(messages int) func() time.Duration {
+	return func() time.Duration {
+		if messages--; messages < 0 {
+			return Never
+		}
+		return 0
 	}
 }
 

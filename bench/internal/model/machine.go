@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"paxon/internal/sending"
@@ -36,7 +37,11 @@ type machine struct {
 	received int           // Packets in the iteration.
 	own      []retransmit.Packet
 	loads    []*sender
-	unstable []func() // What to call when each write of the loads is stable, in their order.
+
+	// unstable has what to call when each write of the loads is stable, in the order of each client. The zero
+	// client stands for that of the process.
+	unstable map[tob.Client][]func()
+	stables  int // See Cluster.StableAt.
 
 	// The links.
 	streams   []*stream // By receiver.
@@ -53,13 +58,18 @@ type machine struct {
 func newMachine(c *Cluster, id process.ID) *machine {
 	m := &machine{cluster: c, costs: &c.config.Costs, world: c.world, id: id, delays: sending.NewDelays()}
 	m.store = store{machine: m, records: map[process.Space]map[uint64]process.Record{}}
-	m.row.machine, m.slowness = m, 1
+	m.row.machine, m.slowness, m.unstable = m, 1, map[tob.Client][]func(){}
 	return m
 }
 
 // build makes the parts. The world gives them randomness, keys and shared disks.
 func (m *machine) build(h *sim.Host) sim.Actor {
 	c, offer := m.cluster, h.Offer()
+	if c.config.Free {
+		offer.Deliver, offer.Stable = m.deliver, m.stable
+		m.parts = c.config.Variant.Build(offer, c.config.Options)
+		return free{m}
+	}
 	offer.Net, offer.Clock, offer.Store, offer.History = m, m, &m.store, history{h.History, m}
 	offer.Signer, offer.Rows, offer.Deliver = signer{offer.Signer, m}, &m.row, m.deliver
 	offer.Healthy, offer.Suspects = nil, nil
@@ -86,11 +96,16 @@ func (m *machine) build(h *sim.Host) sim.Actor {
 
 func (m *machine) keepsHistory() bool { return m.cluster.config.Variant.Roles.Keeps(m.id) }
 
-// stable takes a message that has become stable. Those of this process do so in their order.
+// stable takes a message that has become stable.
 func (m *machine) stable(b tob.Broadcast) {
-	if b.Client.Process == m.id && len(m.unstable) > 0 {
-		m.unstable[0]()
-		m.unstable = m.unstable[1:]
+	m.stables++
+	client := b.Client
+	if m.unstable[client] == nil && client.Process == m.id {
+		client = tob.Client{}
+	}
+	if calls := m.unstable[client]; len(calls) > 0 {
+		calls[0]()
+		m.unstable[client] = calls[1:]
 	}
 }
 
@@ -132,6 +147,10 @@ func (m *machine) post(call func()) {
 	if m.dead {
 		return
 	}
+	if m.cluster.config.Free {
+		free{m}.post(call)
+		return
+	}
 	m.mail = append(m.mail, call)
 	if !m.running {
 		m.running = true
@@ -167,10 +186,16 @@ func (m *machine) iterate() {
 	m.spent = 0
 }
 
-func (m *machine) end() {
-	for _, s := range m.loads {
+// tell gives the loads their answers, and forgets those that are over.
+func (m *machine) tell() {
+	m.loads = slices.DeleteFunc(m.loads, func(s *sender) bool {
 		s.tell()
-	}
+		return s.next == Never && s.inFlight == 0
+	})
+}
+
+func (m *machine) end() {
+	m.tell()
 	m.prune()
 	if m.running = len(m.mail) > 0; m.running {
 		m.iterate()
