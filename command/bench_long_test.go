@@ -226,12 +226,15 @@ func TestBenchTable(t *testing.T) {
 	}
 }
 
-// The journals are those of the release a965d6bc. Each is moved to another processor here.
+// The journals are those of the release a965d6bc, and the curve is of c6768a04. Its first rate was too high,
+// and it ended there. Each is moved to another processor here.
 func TestBenchRedrawsReleasedJournals(t *testing.T) {
 	t.Parallel()
 	for name, flags := range map[string]string{
 		"seasons": "--table seasons --quick",
 		"points":  "--outstanding 1,4 --fsync off --repeat 1 --duration 200ms --warm-up 20ms",
+		"curve": "--curve --bandwidth 20Mbit --size 4096 --fsync off --repeat 1 --duration 500ms " +
+			"--warm-up 20ms",
 	} {
 		read := func(path ...string) string {
 			text, err := os.ReadFile(filepath.Join(path...))
@@ -255,7 +258,9 @@ func TestBenchRedrawsReleasedJournals(t *testing.T) {
 		assert.NotRegexp(t, "median.* of 1 ", out)
 		assert.Equal(t, name == "seasons", strings.Contains(out, "--width 3.3: the picture is 7.4 inches"))
 		assert.Equal(t, name == "seasons", strings.Contains(out, "one broadcasts"))
-		values := map[string]string{"seasons": "seasons", "points": "throughput-by-outstanding"}[name]
+		values := map[string]string{
+			"seasons": "seasons", "points": "throughput-by-outstanding", "curve": "throughput",
+		}[name]
 		values += ".csv"
 		assert.Equal(t, read("testdata/journals", values), read(dir, values))
 
