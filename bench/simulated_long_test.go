@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/bench/rtt"
 	"paxon/seasons/catalog"
 )
 
@@ -27,8 +28,8 @@ type recordedRun struct {
 	RoundTrips [][]float64 `json:"roundTrips"`
 }
 
-// The bounds are those that docs/simulated-benchmarks.md states. The costs are the defaults. The times
-// are those of the real run, because a run within the first window of instances is slower.
+// These runs keep within less than the bounds of docs/simulated-benchmarks.md. The costs are the defaults.
+// The times are those of the real run, because a run within the first window of instances is slower.
 func TestPredictionsMatchRecordedRuns(t *testing.T) {
 	file, err := os.Open("testdata/recorded/runs.ndjson")
 	require.NoError(t, err)
@@ -54,15 +55,8 @@ func TestPredictionsMatchRecordedRuns(t *testing.T) {
 		rates, medians = append(rates, math.Abs(rate)), append(medians, math.Abs(median))
 	}
 	require.GreaterOrEqual(t, len(all), 24)
-	for name, errs := range map[string][]float64{"rate": rates, "median latency": medians} {
-		slices.Sort(errs)
-		median, nineInTen, worst := errs[len(errs)/2], errs[(9*len(errs)-1)/10], errs[len(errs)-1]
-		t.Logf("%s: median %.1f %%, nine in ten %.1f %%, worst %.1f %%",
-			name, 100*median, 100*nineInTen, 100*worst)
-		assert.LessOrEqual(t, median, 0.05, name)
-		assert.LessOrEqual(t, nineInTen, 0.15, name)
-		assert.LessOrEqual(t, worst, 0.35, name)
-	}
+	assertBounds(t, "rate", rates, 0.05, 0.15)
+	assertBounds(t, "median latency", medians, 0.05, 0.15)
 	apart := 0
 	for _, a := range all {
 		for _, b := range all {
@@ -77,6 +71,59 @@ func TestPredictionsMatchRecordedRuns(t *testing.T) {
 	}
 	t.Logf("%d pairs are predicted 25 %% apart", apart)
 	assert.Positive(t, apart)
+}
+
+// recordedPlaces is a line of the file that testdata/recorded/record-places.sh writes.
+type recordedPlaces struct {
+	recordedRun
+	ByPlace []PlaceLatency `json:"byPlace"`
+	Gaps    []float64      `json:"gaps"` // Of a client in Paris, after the leader was killed.
+}
+
+// The bounds are those that docs/simulated-benchmarks.md states.
+func TestPredictionsMatchRecordedPlaces(t *testing.T) {
+	places, err := rtt.ReadFile("testdata/recorded/continents.csv")
+	require.NoError(t, err)
+	file, err := os.Open("testdata/recorded/places.ndjson")
+	require.NoError(t, err)
+	defer file.Close()
+	var errs []float64
+	compare := func(what string, got, recorded float64) {
+		t.Logf("%s: %.1f ms, and %.1f ms in the real run", what, 1e3*got, 1e3*recorded)
+		if recorded > 0.02 { // Otherwise no distance sets it.
+			errs = append(errs, math.Abs(got/recorded-1))
+		}
+	}
+	for lines := json.NewDecoder(file); lines.More(); {
+		var r recordedPlaces
+		require.NoError(t, lines.Decode(&r))
+		c := inPlaces(places, duration(r.Duration), r.Setting)
+		if c.WarmUp = duration(r.WarmUp); len(r.Gaps) > 0 {
+			c.Kill, c.Client, c.LoadPlace = &Kill{AtLeader, 0.3}, true, slices.Index(places.Names, "Paris")
+		}
+		got := predictOne(t, Simulation{FixedWarmUp: true, FixedDuration: true}, c)
+		if len(r.Gaps) > 0 {
+			compare(r.Variant+", gap", got.Gap.Seconds, SpreadOf(r.Gaps).Median)
+		}
+		for _, l := range r.ByPlace {
+			median := medianAt(got.ByPlace, l.Place, l.Kind) / 1e3
+			compare(r.Variant+", "+string(l.Kind)+" in "+l.Place, median, l.P50)
+		}
+	}
+	require.GreaterOrEqual(t, len(errs), 50)
+	assertBounds(t, "median latency", errs, 0.07, 0.2)
+}
+
+// assertBounds bounds the median of some errors, nine in ten of them, and the worst.
+func assertBounds(t *testing.T, name string, errs []float64, half, most float64) {
+	t.Helper()
+	slices.Sort(errs)
+	median, nineInTen, worst := errs[len(errs)/2], errs[(9*len(errs)-1)/10], errs[len(errs)-1]
+	t.Logf("%s: median %.1f %%, nine in ten %.1f %%, worst %.1f %%",
+		name, 100*median, 100*nineInTen, 100*worst)
+	assert.LessOrEqual(t, median, half, name)
+	assert.LessOrEqual(t, nineInTen, most, name)
+	assert.LessOrEqual(t, worst, 0.35, name)
 }
 
 func TestEveryVariantIsSimulated(t *testing.T) {
