@@ -153,13 +153,16 @@ func TestMistakesInALoad(t *testing.T) {
 		`at "A/B": expected --rate`: func(_ *Config, s *Setting) {
 			s.At, s.Rate, s.Outstanding = "A/B", 0, 1
 		},
-		"reads 101: expected 0 to 100":    func(_ *Config, s *Setting) { s.Mix.Reads = 101 },
-		"keys 0: expected 1 or more":      func(_ *Config, s *Setting) { s.Mix.Homed = true },
-		"distribution latest: expected":   func(_ *Config, s *Setting) { s.Mix.Distribution = "latest" },
-		"size 47: expected at least 48":   func(_ *Config, s *Setting) { s.Mix.Keyed, s.Size = true, 47 },
-		"peer etcd: expected none of":     func(_ *Config, s *Setting) { s.Mix.Keys, s.System = 1, "etcd" },
-		"reads 1: expected --simulated":   func(c *Config, s *Setting) { s.Mix.Reads, c.Client = 1, true },
-		"kill B: expected leader or":      func(c *Config, _ *Setting) { c.Kill = &Kill{Who: "B"} },
+		"reads 101: expected 0 to 100":  func(_ *Config, s *Setting) { s.Mix.Reads = 101 },
+		"keys 0: expected 1 or more":    func(_ *Config, s *Setting) { s.Mix.Homed = true },
+		"distribution latest: expected": func(_ *Config, s *Setting) { s.Mix.Distribution = "latest" },
+		"size 47: expected at least 48": func(_ *Config, s *Setting) { s.Mix.Keyed, s.Size = true, 47 },
+		"peer etcd: expected none of":   func(_ *Config, s *Setting) { s.Mix.Keys, s.System = 1, "etcd" },
+		"reads 1: expected --simulated": func(c *Config, s *Setting) { s.Mix.Reads, c.Client = 1, true },
+		"kill B: expected leader or":    func(c *Config, _ *Setting) { c.Kill = &Kill{Who: "B"} },
+		"a load that does not move": func(c *Config, s *Setting) {
+			c.Kill, s.At = &Kill{Who: AtOther}, "A/B"
+		},
 		"kill all@0%: expected leader or": func(c *Config, _ *Setting) { c.Kill = &Kill{Who: AtAll} },
 	} {
 		c := goodConfig()
