@@ -30,8 +30,9 @@ type dates struct {
 	last    Clocks
 	read    time.Time // When last was read.
 
-	counted Clocks       // The first result with the highest Count. Later jumps of clocks end no item.
-	at      clock.Moment // When counted was read.
+	counted int          // The highest Count.
+	at      clock.Moment // When that was first read.
+	start   time.Time    // The date of that moment. It never moves forward, so later jumps end no item.
 }
 
 // UseClocks lets lifetimes pass while no process runs: see "Dates" in the package's documentation. The
@@ -64,24 +65,33 @@ func (x *Expiry) Overdue(item Item) bool {
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	return x.untilDate(v) <= 0
+}
+
+// untilDate is dates.left for a value. It may move watches.
+func (x *Expiry) untilDate(v Value) time.Duration {
+	if v.Mark < firstDate || v.Mark > lastDate {
+		return MaxTTL // Among peers that tell no clocks, each call would ask for them again.
+	}
 	x.compareClocks()
-	return x.dates.left(v.Mark, v.lifetime(), x.now()) <= 0
+	return x.dates.left(v.Mark, v.lifetime(), x.now())
 }
 
 // left returns what remains of a lifetime that has begun before the clocks were counted. For any other
 // it returns MaxTTL.
 func (d *dates) left(mark, lifetime uint64, now clock.Moment) time.Duration {
-	if d.counted.Count == 0 || mark < firstDate || mark >= uint64(max(d.counted.Earliest.UnixMilli(), 0)) {
+	if mark < firstDate || mark >= uint64(max(d.start.UnixMilli(), 0)) {
 		return MaxTTL
 	}
-	return d.at.Add(time.UnixMilli(int64(lifetime)).Add(skew).Sub(d.counted.Earliest)).Left(now)
+	return d.at.Add(time.UnixMilli(int64(lifetime)).Add(skew).Sub(d.start)).Left(now)
 }
 
-// compareClocks reads the clocks, about once in a second. If they are more than ever, it ends the watches by
-// their dates.
+// compareClocks reads the clocks about once in a second, and after a step of the wall clock. If they are more
+// than ever, it ends the watches by their dates.
 func (x *Expiry) compareClocks() {
 	d := &x.dates
-	if d.compare == nil || d.last.Count > 0 && time.Since(d.read) < time.Second {
+	passed := time.Since(d.read.Round(0))
+	if d.compare == nil || d.last.Count > 0 && 0 <= passed && passed < time.Second {
 		return
 	}
 	c := d.compare()
@@ -89,10 +99,14 @@ func (x *Expiry) compareClocks() {
 		return
 	}
 	now := x.now()
-	if d.last, d.read = c, time.Now(); c.Count <= d.counted.Count {
+	if d.last, d.read = c, time.Now(); c.Count <= d.counted {
+		// The clocks may have stepped back. New Marks must not look older than the start then.
+		if start := c.Earliest.Add(-now.Time.Sub(d.at.Time)); start.Before(d.start) {
+			d.start = start
+		}
 		return
 	}
-	d.counted, d.at = c, now
+	d.counted, d.at, d.start = c.Count, now, c.Earliest
 	for _, w := range x.watches {
 		if left := d.left(w.mark, w.lifetime, now); w.role != setter && left < w.end.Left(now) {
 			x.move(w, now.Add(left), w.role, now)
