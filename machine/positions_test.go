@@ -5,6 +5,7 @@ import (
 	"io"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -13,6 +14,7 @@ import (
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -88,6 +90,41 @@ func TestAFollowerReplaysARestoredHistoryAtItsOldPositions(t *testing.T) {
 			require.Equal(t, want, applied)
 			_, err = f.Backup(t.Context(), io.Discard)
 			require.NoError(t, err)
+		}
+	})
+}
+
+// The newcomer p2 and the founder p1 restart with their databases. Then p1 loses its database.
+func TestADurableFollowerAppliesARestoredHistoryOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		old := nodetest.New(t, nodetest.Config{Processes: 1})
+		old.Broadcast(1, []byte("a"))
+		var file bytes.Buffer
+		taken, err := old.Node(1).Backup(t.Context(), &file, node.BackupOptions{})
+		require.NoError(t, err)
+		databases := map[process.ID]*storedTally{1: {tally: tally{}}, 2: {tally: tally{}}}
+		of := map[process.ID]*machine.Follower{}
+		open := func(n node.Config) (_ *node.Node, err error) {
+			if n.Cluster = taken.Name("shop"); len(of) == 0 {
+				_, err = node.Restore(t.Context(), n, &file)
+				require.NoError(t, err)
+			}
+			of[n.Process], err = machine.Follow(machine.Config{Node: n}, databases[n.Process])
+			require.NoError(t, err)
+			return of[n.Process].Node(), nil
+		}
+		c := &cluster{t: t, Cluster: nodetest.New(t, nodetest.Config{Processes: 1, Spares: 1, Open: open})}
+		require.NoError(t, c.bringIn(2))
+		for round := range 3 {
+			c.Broadcast(1, []byte("a"))
+			for id, f := range of {
+				require.NoError(t, f.CatchUp(c.within(time.Minute)))
+				require.Equal(t, tally{"a": 2 + round}, databases[id].tally, id)
+			}
+			if c.Stop(1, 2); round == 1 {
+				databases[1] = &storedTally{tally: tally{}}
+			}
+			c.Start(1, 2)
 		}
 	})
 }
