@@ -85,8 +85,8 @@ new ones as they are delivered. If the process stops, hangs or is cut off, the
 command continues with another --to, or waits until a process is back. When the
 command ends before that, it prints the position to continue from. It stops at a
 cluster of another name, such as a restored one, whose positions may belong to
-other messages. At a restored cluster, a --from beyond the backup needs
---cluster, which says that the position is not from the old cluster.
+other messages. A restored cluster refuses a --from that the restore has lost,
+and the error says where to continue.
 
 With --no-follow it ends once it has printed every message that was acknowledged
 before it began. That needs a quorum. Without one, it prints what the processes
