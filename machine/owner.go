@@ -61,7 +61,7 @@ func (h *host) checkMark(line string, hasHead bool) error {
 		return nil
 	}
 	return fmt.Errorf("machine: the database of the Durable machine belongs to %v: expected that of %v: "+
-		"bring back the right database, or start on an empty one and let the replica fetch a snapshot",
+		"bring back the right database, or start on an empty one, which a snapshot or a backup then fills",
 		found, h.owner())
 }
 
