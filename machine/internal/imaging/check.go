@@ -70,7 +70,7 @@ func (c *checker) ofMap(at site) plan {
 
 // ofCoded tries out a value with its own encoding, unless the copier had to do that.
 func (c *checker) ofCoded(at site) plan {
-	c.zoned = c.zoned || mayHoldTime(at.Type, map[reflect.Type]bool{})
+	c.zoned = c.zoned || mayHoldTime(at.Type)
 	restore, shallow := c.restorerOf(at), isShallow(at.Type)
 	noteZero := sync.OnceFunc(func() {
 		c.doubts = true // Its struct may omit it.

@@ -139,7 +139,7 @@ func (c *comparer) formOf(t reflect.Type) *form {
 		hasMethods := t.Kind() != reflect.Pointer && (encodesItself(t) || decodesItself(t))
 		f = &form{isCoded: hasMethods || isOpaque(t), mayLookEmpty: mayLookEmpty(t)}
 		if t.Kind() == reflect.Struct {
-			f.fields, _ = stateFields(t)
+			f.fields = writtenFields(t)
 		}
 		c.forms[t] = f
 	}

@@ -19,10 +19,11 @@ import (
 // That step leads nowhere, so a build that knows no amendments skips it.
 const toExact = "="
 
-// hasGob reports whether a type has the methods of gob, which keep all of a value. Those of a big.Rat would
-// add nothing to its text, but they have two forms of an integer.
+// hasGob reports whether a type has the methods of gob, which keep all of a value. Those of a big.Int and a
+// big.Rat would add nothing to their texts, and the latter have two forms of an integer.
 func hasGob(t reflect.Type) bool {
-	return has[gob.GobEncoder](t) && has[gob.GobDecoder](t) && t != reflect.TypeFor[big.Rat]()
+	exact := t == reflect.TypeFor[big.Int]() || t == reflect.TypeFor[big.Rat]()
+	return has[gob.GobEncoder](t) && has[gob.GobDecoder](t) && !exact
 }
 
 func isPlain(t reflect.Type) bool { return hasOrder(t) || isText(t) || t.Kind() == reflect.Bool }
@@ -31,11 +32,11 @@ func isPlain(t reflect.Type) bool { return hasOrder(t) || isText(t) || t.Kind() 
 func (z *zones) exactParts(t reflect.Type) []reflect.StructField {
 	parts, known := z.parts[t]
 	switch {
-	case known, mayHoldTime(t, map[reflect.Type]bool{}):
+	case known, mayHoldTime(t):
 	case isPlain(t), hasGob(t):
 		parts = []reflect.StructField{{}}
 	case t.Kind() == reflect.Struct:
-		parts, _ = stateFields(t)
+		parts = writtenFields(t)
 		parts = slices.DeleteFunc(parts, func(f reflect.StructField) bool { return !isPlain(f.Type) })
 	}
 	z.parts[t] = parts

@@ -48,12 +48,9 @@ func exportsAField(t reflect.Type, path ...reflect.Type) bool {
 	if t.Kind() != reflect.Struct || slices.Contains(path, t) {
 		return false
 	}
-	for f := range t.Fields() {
-		if f.IsExported() || f.Anonymous && exportsAField(pointedTo(f.Type), append(path, t)...) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool {
+		return f.IsExported() || f.Anonymous && exportsAField(pointedTo(f.Type), append(path, t)...)
+	})
 }
 
 // isOpaque reports whether a type is a struct with state, of which the library sees nothing.
@@ -81,15 +78,9 @@ func mayFlatten(f reflect.StructField) bool {
 
 // flattensForEver reports whether a struct embeds a cycle of structs. The library would overflow the stack.
 func flattensForEver(t reflect.Type, path ...reflect.Type) bool {
-	if slices.Contains(path, t) {
-		return true
-	}
-	for f := range t.Fields() {
-		if mayFlatten(f) && flattensForEver(pointedTo(f.Type), append(path, t)...) {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(path, t) || slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool {
+		return mayFlatten(f) && flattensForEver(pointedTo(f.Type), append(path, t)...)
+	})
 }
 
 // slot is a field of a struct, or of a struct that is flattened into it.

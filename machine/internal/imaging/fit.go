@@ -152,30 +152,21 @@ func (f *fit) value(s *storedType) error {
 	case isMap && kind == reflect.Struct:
 		return f.namedFields(s)
 	case isMap && kind == reflect.Map:
-		return f.entries(s)
+		return f.repeated(f.second.DecodeMapLen, s.key, s.elem)
 	case isList && kind == reflect.Struct:
 		return f.unnamedFields(s)
 	case isList && (kind == reflect.Slice || kind == reflect.Array):
-		return f.elements(s)
+		return f.repeated(f.second.DecodeArrayLen, s.elem)
 	default:
 		return f.second.Skip()
 	}
 }
 
-func (f *fit) entries(s *storedType) error {
-	n, err := f.second.DecodeMapLen()
-	for ; n > 0 && err == nil; n-- {
-		if err = f.value(s.key); err == nil {
-			err = f.value(s.elem)
-		}
-	}
-	return err
-}
-
-func (f *fit) elements(s *storedType) error {
-	n, err := f.second.DecodeArrayLen()
-	for ; n > 0 && err == nil; n-- {
-		err = f.value(s.elem)
+// repeated reads the entries of a map or the elements of a list, after their number.
+func (f *fit) repeated(count func() (int, error), parts ...*storedType) error {
+	n, err := count()
+	for i := 0; i < n*len(parts) && err == nil; i++ {
+		err = f.value(parts[i%len(parts)])
 	}
 	return err
 }

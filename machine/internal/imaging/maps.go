@@ -40,13 +40,7 @@ func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
 	} else {
 		t.capture(reflect.ValueOf(m))
 	}
-	return func(w io.Writer) error {
-		defer t.repay()
-		if err := check([]*table{t}, shared); err != nil {
-			return err
-		}
-		return t.write(newSink(w))
-	}
+	return imageOf([]*table{t}, shared, t.write)
 }
 
 // RestoreMap is machine.RestoreMap.

@@ -45,7 +45,7 @@ func (o *orderly) isRegular(t reflect.Type, l *layout) bool {
 
 // interns reports whether a type is a struct with the option intern on some field.
 func interns(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && slices.ContainsFunc(slices.Collect(t.Fields()),
+	return t.Kind() == reflect.Struct && slices.ContainsFunc(allFields(t),
 		func(f reflect.StructField) bool { return tagOf(f).HasOption("intern") })
 }
 

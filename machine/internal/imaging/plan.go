@@ -94,8 +94,7 @@ func (p *planner) ofEntries(t reflect.Type, key, element plan) func(m, into refl
 // ofFields runs a plan on each written field of a struct.
 func (p *planner) ofFields(t reflect.Type, planOf func(reflect.StructField) plan) plan {
 	var steps []plan
-	written, _ := stateFields(t)
-	for _, f := range written {
+	for _, f := range writtenFields(t) {
 		if i, d := f.Index[0], planOf(f); d != nil {
 			steps = append(steps, func(v reflect.Value) { d(v.Field(i)) })
 		}

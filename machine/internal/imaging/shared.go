@@ -29,7 +29,7 @@ func isImmutable(f reflect.StructField) bool { return tagOf(f).HasOption("immuta
 
 // neverChanges reports whether a type is a struct with that tag on a blank field.
 func neverChanges(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && slices.ContainsFunc(slices.Collect(t.Fields()),
+	return t.Kind() == reflect.Struct && slices.ContainsFunc(allFields(t),
 		func(f reflect.StructField) bool { return f.Name == "_" && isImmutable(f) })
 }
 
@@ -107,9 +107,7 @@ func mayEnclose(t reflect.Type, shapes map[shape]bool) bool {
 	}
 	switch t.Kind() {
 	case reflect.Struct:
-		return slices.ContainsFunc(slices.Collect(t.Fields()), func(f reflect.StructField) bool {
-			return fits(f.Type)
-		})
+		return slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool { return fits(f.Type) })
 	case reflect.Slice, reflect.Array:
 		return fits(t.Elem())
 	default:

@@ -52,13 +52,7 @@ func captureStruct(state any) func(io.Writer) error {
 	single.SetMapIndex(reflect.ValueOf(0), rest)
 	frame.capture(single)
 	all := append([]*table{frame}, tables...)
-	return func(w io.Writer) error {
-		defer repay(all)
-		if err := check(all, shared); err != nil {
-			return err
-		}
-		return writeStruct(newSink(w), frame, tables, paths)
-	}
+	return imageOf(all, shared, func(w sink) error { return writeStruct(w, frame, tables, paths) })
 }
 
 func frameOf(s reflect.Type) reflect.Type { return reflect.MapOf(reflect.TypeFor[int](), s) }

@@ -35,8 +35,7 @@ func hasFields(f reflect.StructField) bool {
 
 // assign sets the stored fields of a struct.
 func assign(to, from reflect.Value) {
-	written, _ := stateFields(to.Type())
-	for _, f := range written {
+	for _, f := range writtenFields(to.Type()) {
 		if i := f.Index[0]; hasFields(f) {
 			assign(to.Field(i), from.Field(i))
 		} else {

@@ -263,6 +263,8 @@ func TestImagesFollowEachOtherInAnyReader(t *testing.T) {
 	}
 }
 
+// Run it by .ci/fuzz, or with -fuzzminimizetime 100x. Otherwise Go spends up to a minute on shortening each
+// new input, and counts no executions meanwhile.
 func FuzzRestoreStruct(f *testing.F) {
 	f.Add(written(f, imaging.OfStruct(newShop())).String())
 	f.Fuzz(func(_ *testing.T, image string) {

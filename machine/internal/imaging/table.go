@@ -2,6 +2,7 @@ package imaging
 
 import (
 	"cmp"
+	"io"
 	"reflect"
 	"runtime"
 	"slices"
@@ -77,19 +78,23 @@ func (t *table) check() error {
 	return t.checker.err
 }
 
-// check refuses a state that would not come back from its tables.
-func check(tables []*table, shared *sharing) error {
-	for _, t := range tables {
-		if err := t.check(); err != nil {
+// imageOf returns an image that refuses a state which would not come back from its tables.
+func imageOf(tables []*table, shared *sharing, write func(sink) error) func(io.Writer) error {
+	return func(w io.Writer) error {
+		defer func() {
+			for _, t := range tables {
+				t.repay()
+			}
+		}()
+		for _, t := range tables {
+			if err := t.check(); err != nil {
+				return err
+			}
+		}
+		if err := shared.check(); err != nil {
 			return err
 		}
-	}
-	return shared.check()
-}
-
-func repay(tables []*table) {
-	for _, t := range tables {
-		t.repay()
+		return write(newSink(w))
 	}
 }
 

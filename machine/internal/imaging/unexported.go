@@ -109,12 +109,8 @@ func isMissed(f reflect.StructField, anew bool) bool {
 // A struct that embeds a message is none.
 func isMessage(t reflect.Type) bool {
 	type message interface{ ProtoMessage() }
-	for f := range t.Fields() {
-		if f.Anonymous && has[message](f.Type) {
-			return false
-		}
-	}
-	return has[message](t)
+	embeds := func(f reflect.StructField) bool { return f.Anonymous && has[message](f.Type) }
+	return has[message](t) && !slices.ContainsFunc(allFields(t), embeds)
 }
 
 // hasOwnEncoding reports whether methods, or functions registered with the library, decide what is stored.
@@ -157,13 +153,6 @@ func HasSuspectMap(t reflect.Type, depth int) bool {
 	if t.Kind() == reflect.Map {
 		return checkExported(t, true) != nil
 	}
-	if t.Kind() != reflect.Struct || depth == 0 {
-		return false
-	}
-	for f := range t.Fields() {
-		if HasSuspectMap(f.Type, depth-1) {
-			return true
-		}
-	}
-	return false
+	within := func(f reflect.StructField) bool { return HasSuspectMap(f.Type, depth-1) }
+	return t.Kind() == reflect.Struct && depth > 0 && slices.ContainsFunc(allFields(t), within)
 }

@@ -11,36 +11,14 @@ import (
 
 // This file tells what the values of a type can hold, and whose methods encode them.
 
-// refers reports whether a value of the type can hold a map, a pointer or an interface. The types that
-// enclose it are in path.
-func refers(t reflect.Type, path ...reflect.Type) bool {
-	if isTime(t) || slices.Contains(path, t) {
-		return false
-	}
-	switch t.Kind() {
-	case reflect.Map, reflect.Pointer, reflect.Interface:
-		return true
-	case reflect.Slice, reflect.Array:
-		return refers(t.Elem(), append(path, t)...)
-	case reflect.Struct:
-		if !t.Comparable() && encodesItself(t) {
-			return true // Its methods may change a slice in place, as those of big.Int do.
-		}
-		for field := range t.Fields() {
-			if refers(field.Type, append(path, t)...) {
-				return true
-			}
-		}
-	default:
-	}
-	return false
-}
+// fieldsOf returns some fields of a struct.
+type fieldsOf func(reflect.Type) []reflect.StructField
 
-// reaches reports whether a type fits, or that of some part which an image has of its values.
-func reaches(t reflect.Type, fits func(reflect.Type) bool) bool {
+// search reports whether a type fits, or that of some part. Of a struct, it takes the given fields.
+func search(t reflect.Type, fields fieldsOf, fits func(reflect.Type) bool) bool {
 	seen := map[reflect.Type]bool{} // Types that refer to each other have exponentially many paths.
-	var search func(t reflect.Type) bool
-	search = func(t reflect.Type) bool {
+	var in func(t reflect.Type) bool
+	in = func(t reflect.Type) bool {
 		if seen[t] {
 			return false
 		}
@@ -49,13 +27,44 @@ func reaches(t reflect.Type, fits func(reflect.Type) bool) bool {
 		case fits(t):
 			return true
 		case t.Kind() == reflect.Struct:
-			written, _ := stateFields(t)
-			return slices.ContainsFunc(written, func(f reflect.StructField) bool { return search(f.Type) })
+			inField := func(f reflect.StructField) bool { return in(f.Type) }
+			return !isTime(t) && slices.ContainsFunc(fields(t), inField)
 		default:
-			return isMap(t) && search(t.Key()) || hasElem(t) && search(t.Elem())
+			return isMap(t) && in(t.Key()) || hasElem(t) && in(t.Elem())
 		}
 	}
-	return search(t)
+	return in(t)
+}
+
+func allFields(t reflect.Type) []reflect.StructField { return slices.Collect(t.Fields()) }
+
+// refers reports whether a value of the type can hold a map, a pointer or an interface. A struct with slices
+// and its own encoding counts too, because its methods may change them in place, as those of big.Int do.
+func refers(t reflect.Type) bool {
+	return search(t, allFields, func(part reflect.Type) bool {
+		kind := part.Kind()
+		return kind == reflect.Map || kind == reflect.Pointer || kind == reflect.Interface ||
+			kind == reflect.Struct && !part.Comparable() && encodesItself(part)
+	})
+}
+
+// mayHoldTime reports whether a value of a type can have a time that RestoreMap can set.
+func mayHoldTime(t reflect.Type) bool {
+	hidden := func(f reflect.StructField) bool { return !f.IsExported() && !f.Anonymous }
+	settable := func(s reflect.Type) []reflect.StructField { return slices.DeleteFunc(allFields(s), hidden) }
+	return search(t, settable, func(part reflect.Type) bool {
+		return isTime(part) || part.Kind() == reflect.Interface
+	})
+}
+
+func writtenFields(t reflect.Type) []reflect.StructField {
+	written, _ := stateFields(t)
+	return written
+}
+
+// reaches reports whether a type fits, or that of some part which an image has of its values.
+func reaches(t reflect.Type, fits func(reflect.Type) bool) bool {
+	return search(t, writtenFields, fits)
 }
 
 // holds is reaches for a type that may have interfaces. These can hold each type.

@@ -70,34 +70,11 @@ func newZones() *zones {
 	}
 }
 
-// mayHoldTime reports whether a value of a type can have a time that RestoreMap can set.
-func mayHoldTime(t reflect.Type, seen map[reflect.Type]bool) bool {
-	if seen[t] {
-		return false
-	}
-	seen[t] = true
-	switch t.Kind() {
-	case reflect.Map:
-		return mayHoldTime(t.Key(), seen) || mayHoldTime(t.Elem(), seen)
-	case reflect.Pointer, reflect.Slice, reflect.Array:
-		return mayHoldTime(t.Elem(), seen)
-	case reflect.Struct:
-		for f := range t.Fields() {
-			if (f.IsExported() || f.Anonymous) && mayHoldTime(f.Type, seen) {
-				return true
-			}
-		}
-		return isTime(t)
-	default:
-		return t.Kind() == reflect.Interface
-	}
-}
-
 func (z *zones) isTimed(t reflect.Type) bool {
 	timed, known := z.timed[t]
 	if !known {
 		amended := len(z.changed) > 0 && reaches(t, func(part reflect.Type) bool { return z.changed[part] })
-		timed = amended || mayHoldTime(t, map[reflect.Type]bool{})
+		timed = amended || mayHoldTime(t)
 		z.timed[t] = timed
 	}
 	return timed
