@@ -5,6 +5,7 @@ import (
 	"container/list"
 	"io"
 	"math/big"
+	"net"
 	"net/netip"
 	"net/url"
 	"sync"
@@ -196,6 +197,71 @@ func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	_, err := changed[struct{ Name, Renamed any }](t, added[map[string]int]{"a", map[string]int{"ann": 0}})
 	assert.ErrorContains(t, err, "which this build lacks", "a renamed map keeps its keys")
 	opensAs(t, added[in[map[int]int]]{"a", in[map[int]int]{map[int]int{}}}, named{"a"})
+}
+
+func TestAFieldWithTwoFormsOfZeroHasAValue(t *testing.T) {
+	refuses := func(_ any, err error) {
+		t.Helper()
+		assert.ErrorContains(t, err, "values of imaging_test.named.Added, which this build lacks")
+	}
+	type counts = map[string]int
+	refuses(changed[named](t, added[*int]{}, added[*int]{"a", new(0)}))
+	refuses(changed[named](t, added[*limits]{"a", &limits{}}, added[*limits]{}))
+	refuses(changed[named](t, added[counts]{"a", counts{"ann": 0}}, added[counts]{"a", counts{"bob": 0}}))
+	refuses(changed[named](t, added[[]bool]{}, added[[]bool]{"a", []bool{false, false}}))
+	_, err := changed[named](t, added[counts]{}, added[counts]{"a", counts{}})
+	assert.NoError(t, err, "an empty map is as good as none")
+	_, err = changed[named](t, added[in[[]int]]{}, added[in[[]int]]{"a", in[[]int]{[]int{}}})
+	assert.NoError(t, err)
+}
+
+// A generator or another module may remove a field from a struct that the program cannot change.
+func TestAnotherStructMayDeclareARemovedField(t *testing.T) {
+	type state struct {
+		_ struct{} `msgpack:"imaging_test.named.Added"`
+		V map[int]*named
+	}
+	type mistaken struct {
+		_ struct{} `msgpack:"Added"`
+		V map[int]*named
+	}
+	stored := in[map[int]added[int]]{map[int]added[int]{1: {"a", 1}}}
+	opensAs(t, stored, state{V: map[int]*named{1: {"a"}}})
+	_, err := readAs[mistaken](t, stored)
+	assert.ErrorContains(t, err, "values of imaging_test.named.Added, which this build lacks")
+}
+
+func TestAnAddedEmbeddedPointerHasTheValueOfANewMachine(t *testing.T) {
+	type Limits struct{ Jobs, Tries int }
+	type state struct {
+		*Limits
+		V int
+	}
+	s := state{Limits: &Limits{Tries: 3}}
+	require.NoError(t, imaging.RestoreStruct(&s, written(t, imaging.OfStruct(&in[int]{7}))))
+	assert.Equal(t, state{&Limits{Tries: 3}, 7}, s)
+
+	type optional struct {
+		*Limits
+		V int `msgpack:",omitempty"`
+	}
+	type grown struct {
+		*Limits
+		V, Added int `msgpack:",omitempty"`
+	}
+	g := grown{Limits: &Limits{Tries: 3}}
+	require.NoError(t, imaging.RestoreStruct(&g, written(t, imaging.OfStruct(&optional{V: 7}))))
+	assert.Equal(t, grown{V: 7}, g, "the writer had the pointer, and it was nil")
+}
+
+// No restore can refuse one of these images, because it must open the other.
+func TestSomeTypesHaveTheSameImage(t *testing.T) {
+	same := func(a, b any) {
+		t.Helper()
+		assert.Equal(t, written(t, imaging.OfStruct(a)), written(t, imaging.OfStruct(b)))
+	}
+	same(&in[net.IP]{net.ParseIP("::12")}, &in[netip.Addr]{netip.MustParseAddr("58.58.49.50")})
+	same(&in[*big.Int]{big.NewInt(123456)}, &in[netip.AddrPort]{netip.MustParseAddrPort("49.50.51.52:13877")})
 }
 
 func TestAStringBecomesItsOwnValueOrIsRefused(t *testing.T) {

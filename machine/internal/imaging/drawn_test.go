@@ -120,13 +120,23 @@ func (d *drawer) edited(t reflect.Type, how edit) reflect.Type {
 		f.Name += "New"
 	case how == points:
 		f.Type = reflect.PointerTo(f.Type)
-	case slices.Contains([]string{"[]uint8", "net.IP", "netip.Addr", "*big.Int"}, f.Type.String()):
-		f.Type = d.typeOfOne(0, time.Time{}, []int{}) // Bytes name no type, so each type of bytes reads them.
 	default:
-		f.Type = d.typeOfOne(0, int8(0), uint8(0), float32(0), false, "", time.Time{}, netip.Addr{},
-			netip.AddrPort{}, []int{}, map[string]int{}, point{})
+		f.Type = d.retyped(f.Type)
 	}
 	return reflect.StructOf(fields)
+}
+
+// retyped avoids the types that read the bytes of the given one as a value of their own. Bytes name no type,
+// as TestSomeTypesHaveTheSameImage shows.
+func (d *drawer) retyped(from reflect.Type) reflect.Type {
+	to := d.typeOfOne(0, int8(0), uint8(0), float32(0), false, "", time.Time{}, netip.Addr{},
+		netip.AddrPort{}, []int{}, map[string]int{}, point{})
+	switch fmt.Sprint(from, " to ", to) {
+	case "netip.Addr to string", "[]uint8 to netip.AddrPort", "*big.Int to netip.AddrPort":
+		return d.retyped(from)
+	default:
+		return to
+	}
 }
 
 func hasDrawnStruct(t reflect.Type) bool {
@@ -142,7 +152,7 @@ func leavesOf(v reflect.Value) map[string]string {
 	walk = func(v reflect.Value, path string) {
 		switch kind := v.Kind(); {
 		case !v.IsValid() || v.IsZero():
-		case kind == reflect.Pointer, kind == reflect.Interface:
+		case kind == reflect.Pointer && v.Type() != reflect.TypeFor[*big.Int](), kind == reflect.Interface:
 			walk(v.Elem(), path)
 		case kind == reflect.Struct && (v.NumField() == 0 || v.Type().Field(0).IsExported()):
 			for f, field := range v.Fields() {

@@ -25,10 +25,10 @@ type storedType struct {
 	// The rest is only for a struct.
 	read    map[string]*member
 	written []*member
-	dropped []string // The names that the struct has given up on purpose.
-	lost    []string // The other names that have a value, but no field.
-	zeros   []string // Those whose value is a list or a map of zeros. It may be a zero array or struct.
-	named   bool     // The image has the struct, with the names of its fields.
+	dropped []string       // The names that the struct has given up on purpose.
+	lost    []string       // The other names that have a value, but no field.
+	zeros   map[string]any // The last value of each name without a field.
+	named   bool           // The image has the struct, with the names of its fields.
 }
 
 // member is a field of a struct.
@@ -40,7 +40,7 @@ type member struct {
 }
 
 func newStoredType(t reflect.Type) *storedType {
-	s := &storedType{t: t}
+	s := &storedType{t: t, zeros: map[string]any{}}
 	s.several = has[msgpack.CustomDecoder](t) || !decodesItself(t) && !encodesItself(t) && isRegistered(t)
 	s.coded = s.several || decodesItself(t)
 	s.parses = has[encoding.BinaryUnmarshaler](t) && has[encoding.TextUnmarshaler](t) &&
@@ -93,23 +93,39 @@ func (s *storedType) lose(name string) {
 	}
 }
 
-// fieldless reads a stored value that no field takes.
+// fieldless reads a stored value that no field takes. A type has only one zero. So if a name has two values
+// that look like one, such as nil and 0, one of them is a real value, such as a pointer to 0.
 func (f *fit) fieldless(s *storedType, name string) error {
 	if slices.Contains(s.dropped, name) || slices.Contains(s.lost, name) {
 		return f.second.Skip()
 	}
 	raw, err := f.second.DecodeRaw()
 	var value any
-	if err != nil || msgpack.Unmarshal(raw, &value) != nil || !f.isZero(value) {
+	looksZero := err == nil && msgpack.Unmarshal(raw, &value) == nil && f.isZero(value)
+	value = withoutEmpties(value)
+	if last, met := s.zeros[name]; !looksZero || met && !reflect.DeepEqual(last, value) {
 		s.lose(name)
-	} else if isFilled(reflect.ValueOf(value)) && !slices.Contains(s.zeros, name) {
-		s.zeros = append(s.zeros, name)
 	}
+	s.zeros[name] = value
 	return err
 }
 
-func isFilled(v reflect.Value) bool {
-	return (v.Kind() == reflect.Map || hasElements(v)) && v.Len() > 0
+// withoutEmpties puts nil in place of each empty map or list within a decoded value.
+func withoutEmpties(value any) any {
+	switch v := value.(type) {
+	case map[string]any:
+		for name, field := range v {
+			v[name] = withoutEmpties(field)
+		}
+	case []any:
+		for i, element := range v {
+			v[i] = withoutEmpties(element)
+		}
+	}
+	if isEmptyCollection(reflect.ValueOf(value)) {
+		return nil
+	}
+	return value
 }
 
 // isZero reports whether a stored value can be the zero of its type, which the image does not tell. Bytes and
@@ -139,16 +155,25 @@ func (f *fit) isZero(value any) bool {
 // lacks reports whether the writer of the image did not have a field.
 func (f *fit) lacks(m *member) bool { return !m.found && !slices.Contains(f.unused, m.name) }
 
-// checkNames refuses an image with lost values, once all its entries are decoded. Zeros count as lost too if
-// their struct has a new field, which may be their new name.
+// checkNames refuses an image with lost values, once all its entries are decoded. A list or a map of zeros
+// counts as lost too if its struct has a new field, which may be its new name. Any struct may give up the
+// field of another by its full name, because a program cannot change the structs of other modules.
 func (f *fit) checkNames(of reflect.Type) error {
-	var lost, names []string
+	var declared, lost, names []string
 	for _, s := range f.types {
-		if slices.ContainsFunc(s.written, f.lacks) && !encodesItself(s.t) {
-			s.lost = append(s.lost, s.zeros...)
+		declared = append(declared, s.dropped...)
+		for name, zero := range s.zeros {
+			filled := reflect.ValueOf(zero).Kind() == reflect.Map || hasElements(reflect.ValueOf(zero))
+			if filled && slices.ContainsFunc(s.written, f.lacks) {
+				s.lose(name)
+			}
 		}
+	}
+	for _, s := range f.types {
 		for _, name := range s.lost {
-			lost, names = append(lost, s.t.String()+"."+name), append(names, name)
+			if full := s.t.String() + "." + name; !slices.Contains(declared, full) {
+				lost, names = append(lost, full), append(names, name)
+			}
 		}
 	}
 	if lost == nil || f.unknown {

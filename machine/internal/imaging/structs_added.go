@@ -5,6 +5,7 @@ import (
 	"io"
 	"reflect"
 	"runtime"
+	"slices"
 	"sync"
 	"weak"
 )
@@ -60,11 +61,20 @@ func (f *fit) setAdded(to, first reflect.Value, added bool) {
 	if !to.IsValid() || !first.IsValid() || !added && !f.typeOf(to.Type()).named {
 		return
 	}
-	for _, m := range f.typeOf(to.Type()).written {
+	members := f.typeOf(to.Type()).written
+	// A struct with optional fields also leaves out those behind an embedded pointer that is nil.
+	omitsNil := slices.ContainsFunc(members, func(m *member) bool { return m.optional })
+	for _, m := range members {
 		field, value := m.in(to), m.in(first)
-		switch lacks := added || f.lacks(m); {
+		lacks, nested := added || f.lacks(m), hasFields(m.field)
+		outer := m.field.Index[0]
+		behindNil := !field.IsValid() && to.Field(outer).Kind() == reflect.Pointer
+		if behindNil && (added || lacks && !omitsNil) { // The embedded pointer is added.
+			field, value, nested = to.Field(outer), first.Field(outer), false
+		}
+		switch {
 		case !field.IsValid() || !value.IsValid() || value.IsZero():
-		case !lacks || hasFields(m.field):
+		case !lacks || nested:
 			f.setAdded(field, value, lacks)
 		case field.CanSet() && (field.IsZero() || isEmptyCollection(field)):
 			field.Set(value)
