@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/process"
 	"paxon/register"
 )
 
@@ -34,4 +35,21 @@ func TestRoundsUpToWhatWasCollected(t *testing.T) {
 		})
 		require.Contains(t, trace.String(), kind.String()+"(", "a round of number %d", number)
 	}
+}
+
+// The founders of a restored cluster have different floors. A refusal by a higher one must not cost a round
+// trip for each new key.
+func TestAProposerLearnsTheFloorOfAnAcceptor(t *testing.T) {
+	c := newCluster(t, 3, 3)
+	for _, p := range []process.ID{2, 3} {
+		c.world.Call(p, func() {
+			require.True(t, c.at(p).CASPaxos.Receive(1, caspaxos.Forbid{Number: 1, Epoch: 1, Floor: 1000}))
+		})
+	}
+	c.change(1, "first", caspaxos.Set{Value: []byte("x")})
+	c.world.Until(c.world.Now() + time.Second)
+	trace := c.traced()
+	c.change(1, "second", caspaxos.Set{Value: []byte("x")})
+	require.Contains(t, trace.String(), caspaxos.Promised.String()+"(")
+	require.NotContains(t, trace.String(), caspaxos.PromiseRefused.String()+"(")
 }

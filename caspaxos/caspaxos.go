@@ -134,7 +134,8 @@ type Standing struct {
 	// was removed, or began to learn.
 	Slots uint64
 	// Age and Floor are the proposer's. Age is how many collections it took part in, and Floor the highest
-	// number of a round that was collected: its own rounds are above.
+	// number of a round that was collected, or that an acceptor has named as its Least: its own rounds are
+	// above.
 	Age, Floor uint64
 	// Ages and Least are the acceptor's. It refuses a proposer below its age in Ages, which is in ascending
 	// order of processes. Of a register that it does not hold, it refuses rounds with a number up to Least.

@@ -25,6 +25,7 @@ import "paxon/process"
 //
 // A host that restores a backup may put a record with only Floor and Least at foundingKey, so that new keys
 // begin above its versions. Processes need not agree on these floors, because higher ones are always safe.
+// A proposer takes over the floor of an acceptor that refuses it.
 const (
 	foundingKey = 0
 	standingKey = 1

@@ -359,6 +359,9 @@ func (o *operation) conflict(higher register.Round) {
 	k := o.cell.knows(&o.part.standing)
 	k.valid = false
 	k.number = max(k.number, higher.Number)
+	if higher.Process == 0 { // It is an acceptor's floor, which would refuse each further new key too.
+		o.part.standing.Floor = max(o.part.standing.Floor, higher.Number)
+	}
 	if o.conflicts == 0 {
 		o.trials.since = o.part.now()
 	}
