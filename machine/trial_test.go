@@ -188,6 +188,30 @@ func TestTruncateReturnsARefusalAtOnce(t *testing.T) {
 	}
 }
 
+// The state is mended while a slow snapshot of the earlier state is still on its way to a failure.
+func TestTruncateOutlastsASnapshotThatHasBegunBeforeIt(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, func(config *machine.Config, m *counter) {
+		config.ImageBytes = 1
+		m.snapshot = func(usual machine.Image) (machine.Image, error) {
+			if m.counts["mend"] > 0 {
+				return usual, nil
+			}
+			return func(io.Writer) error {
+				_ = wait.For(context.Background(), 3*time.Second) // Virtual time.
+				return errUnfit
+			}, nil
+		}
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.pass(time.Second)
+		c.do(c.at[1], "mend", 1)
+		require.Zero(c.t, c.status(1).Failed)
+		_, err := c.at[1].Truncate(c.within(5 * time.Second))
+		require.NoError(c.t, err)
+		require.EqualValues(c.t, 1, c.status(1).Failed)
+	})
+}
+
 func TestARefusedBackupIsAWarningUntilASnapshotSucceeds(t *testing.T) {
 	backUp := func(c *cluster, to io.Writer) error {
 		_, err := c.at[2].Backup(c.ctx, to)

@@ -9,15 +9,15 @@ import (
 )
 
 // Truncate saves the machine now, and drops all history that is applied. It returns the first instance that
-// is left. It waits for a peer that catches up by an image. If the snapshot fails, Truncate returns that
-// error, and the replica keeps trying. Replicas also truncate by themselves. A crash may bring the dropped
-// history back for a while.
+// is left. It waits for a peer that catches up by an image. If a snapshot that begins during the call fails,
+// Truncate returns that error, and the replica keeps trying. Replicas also truncate by themselves. A crash
+// may bring the dropped history back for a while.
 func (h *host) Truncate(ctx context.Context) (first register.Instance, err error) {
 	if err := h.checkReplica(); err != nil {
 		return 0, err
 	}
-	earlier := h.counts.unwritten.Load()
-	h.node.Post(h.part.EndPause)
+	var fresh bool     // All snapshots from before the call have ended.
+	var earlier *error // The failure of the last of them.
 	for below := h.applier.progress.applied(); err == nil; {
 		if first, _ = h.node.Bounds(); first >= below {
 			break
@@ -25,13 +25,16 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 		var needsImage bool
 		later := make(chan struct{})
 		h.node.Post(func() {
+			if !fresh {
+				fresh, earlier = h.part.EndPause(), h.counts.unwritten.Load()
+			}
 			h.part.Truncate(below)
 			needsImage = h.part.DropsBehindImages() && h.images.Newest().Next < below
 			time.AfterFunc(h.config.Node.Options.Omega.Interval, func() { close(later) })
 		})
 		err = h.await(ctx, later)
 		failure := h.counts.unwritten.Load()
-		if err == nil && needsImage && failure != nil && failure != earlier {
+		if err == nil && needsImage && fresh && failure != nil && failure != earlier {
 			return first, fmt.Errorf("machine: Truncate needs a snapshot, which has failed: %w", *failure)
 		}
 	}

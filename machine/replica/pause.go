@@ -11,8 +11,12 @@ type pause struct{ length, left int }
 func (p *pause) lasts() bool { return p.left > 0 }
 func (p *pause) age()        { p.left = max(p.left-1, 0) }
 
-// EndPause lets the next image be written at once, because a caller waits for it.
-func (p *Part) EndPause() { p.pause.left = 0 }
+// EndPause lets the next image be written at once, because a caller waits for it. It reports false while
+// earlier work goes on, whose failure would begin another pause.
+func (p *Part) EndPause() (idle bool) {
+	p.pause.left = 0
+	return !p.busy
+}
 
 // pauseAfter returns the pause that follows an attempt. After each failure it doubles, from a time-out up to
 // Config.Silence.
