@@ -11,7 +11,7 @@ import (
 )
 
 // visit opens a fragment. A link that is doubtful opens as far as it can, with an error.
-func (d *Desk) visit(fragment string) error {
+func (d *Desk) visit(fragment string, attempts ...string) error {
 	if len(fragment) <= mostLinkBytes && Restore(fragment) == "" {
 		if d.content.Verdict != nil {
 			return d.judge(d.content.Verdict)
@@ -29,7 +29,23 @@ func (d *Desk) visit(fragment string) error {
 	if err := d.tell(s.Name, s.stepOf(link)-1); err != nil {
 		return err
 	}
+	if link.Schedule.Variant == "" || !d.story.atTask() {
+		d.recall(attempts)
+	}
 	return d.resume(link)
+}
+
+// recall brings back the first of some attempts that belongs to the story, and stays at the present step.
+func (d *Desk) recall(attempts []string) {
+	step := d.story.step
+	for _, fragment := range attempts {
+		if link, err := ParseLink(fragment); err == nil && link.Story == d.story.Name {
+			d.turnTo(len(d.story.scenes))
+			_ = d.resume(link) // The student has not asked for it, so it opens as far as it can.
+			d.turnTo(step)
+			return
+		}
+	}
 }
 
 // Link is that of a step, from 1. The task follows the last step, and 0 names the story alone.
@@ -64,7 +80,8 @@ func (d *Desk) storyNamed(text string) Story {
 	return found
 }
 
-// resume goes on from the step of a story to the event or the run that a link adds.
+// resume goes on from the step of a story to the event or the run that a link adds. As for a grader, only the
+// run in a link of the task is the student's.
 func (d *Desk) resume(link Link) error {
 	if link.Schedule.Variant == "" {
 		if scene := d.scene(); scene != nil && link.At > 0 {
@@ -77,7 +94,7 @@ func (d *Desk) resume(link Link) error {
 		return err
 	}
 	if d.story.atTask() {
-		r.name = attemptBranch
+		r.name, r.author = attemptBranch, byStudent
 		d.branches = slices.DeleteFunc(d.branches, func(b *Run) bool { return b == d.attempt })
 	}
 	d.show(r)
@@ -96,23 +113,37 @@ func (d *Desk) link(ofRun bool) string {
 	}
 	link := *usualLink()
 	switch scene := d.scene(); {
-	case t.atTask() && d.tried():
-		link = d.attempt.Link()
 	case t.atTask():
+		return cmp.Or(d.own(), t.fragment(t.step, link))
+	case d.run.author == bySolution:
 	case scene == nil:
 		link = d.run.Link()
 	case d.run.At() < scene.To:
 		link.At = d.run.At()
 	}
-	own := t.Link(t.step + 1)
-	link.Story, link.Step, link.Of = own.Story, own.Step, own.Of
+	return t.fragment(t.step, link)
+}
+
+// own is the fragment of the task with the student's attempt. It is empty until something has happened in
+// one. Whatever earns points or a tick, or is stored as the student's work, comes from here.
+func (d *Desk) own() string {
+	if d.attempt == nil || !d.tried() {
+		return ""
+	}
+	return d.story.fragment(len(d.story.scenes), d.attempt.Link())
+}
+
+// fragment is that of a link at a step, from 0.
+func (s Story) fragment(step int, link Link) string {
+	at := s.Link(step + 1)
+	link.Story, link.Step, link.Of = at.Story, at.Step, at.Of
 	return Fragment(link)
 }
 
 // attemptBranch names the run on which a learner begins a task.
 const attemptBranch = "your attempt"
 
-// solutionBranch names the run of a task's solution. No link has that run, because it is not the learner's.
+// solutionBranch names the run of a task's solution.
 const solutionBranch = "a solution"
 
 // linked opens the run of a fragment, as checked does.

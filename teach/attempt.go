@@ -20,6 +20,9 @@ func (l Library) Solves(link Link, s Story) error {
 	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
 		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
 	}
+	if step := s.stepOf(link); link.Story == s.Name && 0 < step && step <= len(s.Steps) {
+		return fmt.Errorf("a link of step %d: expected one of the task, step %d", step, len(s.Steps)+1)
+	}
 	if err := gradable(max(link.Schedule.Events, link.At)); err != nil {
 		return err
 	}
@@ -90,7 +93,7 @@ func (t Task) deadEnd(scenes []Scene, r *Run) string {
 			continue
 		}
 		why := t.obstacle(r, tokens(strings.TrimPrefix(goal, then)))
-		if why != "" && t.checkGoal(n, r, scenes[t.From].To) != nil {
+		if why != "" && t.checkGoal(n, scenes, r) != nil {
 			return why
 		}
 	}

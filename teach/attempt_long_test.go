@@ -3,7 +3,9 @@
 package teach_test
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -132,4 +134,56 @@ func TestSolvedIsWhatTheGraderSays(t *testing.T) {
 		})
 	}
 	require.Greater(t, earned, len(all)*9/10, "the student can solve the tasks")
+}
+
+// idle is a control of a task that makes no move. The result of a search is the solution, as at its luckiest.
+func idle(random *rand.Rand, d *desk, result string) teach.Request {
+	ways := []teach.Request{
+		{Op: "next"},
+		{Op: "back"},
+		{Op: "wave"},
+		{Op: "onward"},
+		{Op: "replay"},
+		{Op: "seek", Number: random.IntN(d.Seen + 1)},
+		{Op: "turn", Number: -1},
+		{Op: "turn", Number: 1},
+		{Op: "turn", Number: 1},
+		{Op: "again"},
+		{Op: "solve"},
+		{Op: "adopt", Text: result},
+		{Op: "unfold", Number: random.IntN(2)},
+		{Op: "branch", Number: random.IntN(len(d.Branches))},
+		{Op: "branch", Number: len(d.Branches) - 1},
+	}
+	return ways[random.IntN(len(ways))]
+}
+
+// TestNoWalkWithoutAMoveEarnsAnything uses the controls of each task at random. It also visits earlier
+// addresses, as a reload and the browser's Back button do.
+func TestNoWalkWithoutAMoveEarnsAnything(t *testing.T) {
+	all, err := stories.All()
+	require.NoError(t, err)
+	for n, story := range all {
+		t.Run(story.Name, func(t *testing.T) {
+			random := rand.New(rand.NewPCG(uint64(n), 0))
+			d := atTask(t, story)
+			addresses := []string{d.do("link", "").Link}
+			d.do("solve", "")
+			result := d.ask(teach.Request{Op: "link", Number: 1}).Link
+			var walk []string
+			for range sweep.Size(30, 300) {
+				q := idle(random, d, result)
+				if random.IntN(8) == 0 {
+					q = teach.Request{Op: "visit", Text: addresses[max(0, len(addresses)-1-random.IntN(3))]}
+				}
+				d.try(q)
+				walk = append(walk, fmt.Sprint(q.Op, " ", q.Number))
+				require.False(t, d.Story.Earned, "%q", walk)
+				if address := d.do("link", "").Link; !slices.Contains(addresses, address) {
+					require.Error(t, d.grade(story), "%q", walk)
+					addresses = append(addresses, address)
+				}
+			}
+		})
+	}
 }

@@ -138,7 +138,7 @@ func TestARunThatContinuesTheShownSolutionEarnsNothing(t *testing.T) {
 		d.do("deliver", d.Stage.Messages[0].Key)
 		require.Contains(t, d.Sentence, "answers X")
 		require.False(t, d.Story.Solved)
-		require.Contains(t, d.Story.Lost, "continues the shown solution")
+		require.Contains(t, d.Story.Lost, "not your own")
 	}
 	finishTheSolution()
 	require.False(t, d.Story.Earned)

@@ -35,13 +35,21 @@ func tokens(text string) []string {
 }
 
 // Clauses tells an event that was seen, with a clause for each line of its trace. Patterns match these.
-func (r *Run) Clauses(event int) (clauses []string) {
+func (r *Run) Clauses(event int) []string {
+	return r.clauses(event, func(text string) string { return text })
+}
+
+// clauses is Clauses with a change to each text of the trace.
+func (r *Run) clauses(event int, changed func(text string) string) (clauses []string) {
 	if t := &r.turns[event]; t.happened() && t.coming.Source == sim.OfClock {
-		clauses = append(clauses, describe(t.coming)+" is due")
+		text := t.coming.Text()
+		timer := strings.Replace(describe(t.coming), tell.Label(text), tell.Label(changed(text)), 1)
+		clauses = append(clauses, timer+" is due")
 	} else if t.happened() && t.coming.Source == sim.OfDisk && t.coming.Name != sim.Fsync {
 		clauses = append(clauses, t.coming.Target.String()+" ends")
 	}
 	for _, e := range r.Of(event) {
+		e.Text = changed(e.Text)
 		clauses = append(clauses, tell.Sentence(e))
 	}
 	return clauses
@@ -65,18 +73,32 @@ func (r *Run) latest(pattern string, since int) int {
 	return 0
 }
 
+// scope narrows the events that reach a goal. The zero scope is that of other conditions, and has all events.
+type scope struct {
+	goals   string   // All those of the task.
+	strange []string // As Task.strangeValues.
+}
+
+// covers says whether the instance of a clause counts. A decision, and any event at a level where the student
+// chooses the instance, counts only in the first instance and in those that a goal names.
+func (s scope) covers(clause string, level sim.Level) bool {
+	_, rest, isLater := strings.Cut(clause, " in L")
+	number, _, _ := strings.Cut(rest, " ")
+	isBound := level == sim.LevelRegister || level == sim.LevelConsensus || matches("decides", clause)
+	return s.goals == "" || !isLater || !isBound || matches("L"+number, s.goals)
+}
+
 // earliest finds the first event after since, up to the present one, that meets the pattern of a condition.
 // It is 0 if none does.
-func (r *Run) earliest(pattern string, since int) (event int, clause string) {
+func (r *Run) earliest(pattern string, since int, only scope) (event int, clause string) {
+	veil := func(text string) string { return r.veiled(text, pattern, only.strange) }
 	for event := since + 1; event <= r.At(); event++ {
-		clauses, lines := r.Clauses(event), r.Of(event)
-		untraced := len(clauses) - len(lines) // The clause of a timer or a disk comes first.
-		for n, clause := range clauses {
-			if !matches(pattern, withoutRival(pattern, clause)) {
-				continue
-			}
-			if n < untraced || namesWhole(pattern, r.valuesIn(lines[n-untraced])) {
-				return event, clause
+		if !r.shows(event, pattern) {
+			continue
+		}
+		for n, clause := range r.clauses(event, veil) {
+			if matches(pattern, withoutRival(pattern, clause)) && only.covers(clause, r.setting.Level) {
+				return event, r.Clauses(event)[n]
 			}
 		}
 	}
@@ -92,41 +114,29 @@ func withoutRival(pattern, clause string) string {
 	return clause
 }
 
-// valuesIn lists the values in a line of the trace. Each message of a batch is one, and so is a whole state
-// of CASPaxos.
-func (r *Run) valuesIn(e sim.TraceEvent) (values []string) {
-	for text := e.Text; strings.Contains(text, `"`); {
-		_, behind, _ := strings.Cut(text, `"`)
-		text = `"` + behind
-		quoted, err := strconv.QuotedPrefix(text)
-		if err != nil {
-			break
+// veiled is a text of the trace with "?" in place of each value that is strange, or that a pattern does not
+// have in full. Each message of a batch is a value, and so is a whole state of CASPaxos.
+func (r *Run) veiled(text, pattern string, strange []string) string {
+	var words, values []string
+	var places []int // Of the values among the words.
+	for text != "" {
+		word := caption.Token(text)
+		if word[0] == '"' {
+			values, places = append(values, caption.Bare(word, len(word))), append(places, len(words))
 		}
-		values, text = append(values, caption.Bare(quoted, len(quoted))), text[len(quoted):]
+		words, text = append(words, word), text[len(word):]
 	}
-	if r.kind.rewritable() {
-		return []string{strings.Join(values, " ")}
-	}
-	return values
-}
-
-// namesWhole says whether each word that a pattern takes from some values belongs to one that it has in full.
-func namesWhole(pattern string, values []string) bool {
-	wanted := tokens(pattern)
-	spaced := func(words []string) string { return " " + strings.Join(words, " ") + " " }
-	for _, word := range wanted {
-		inPart, inFull := false, false
-		for _, value := range values {
-			if matches(word, value) {
-				inPart = true
-				inFull = inFull || strings.Contains(spaced(wanted), spaced(tokens(value)))
-			}
+	spaced := func(text string) string { return " " + strings.Join(tokens(text), " ") + " " }
+	for n, value := range values {
+		whole := value
+		if r.kind.rewritable() {
+			whole = strings.Join(values, " ")
 		}
-		if inPart && !inFull {
-			return false
+		if slices.Contains(strange, value) || !strings.Contains(spaced(pattern), spaced(whole)) {
+			words[places[n]] = `"?"`
 		}
 	}
-	return true
+	return strings.Join(words, "")
 }
 
 // check returns an error unless a condition holds for the events after since. stories/README.md lists
@@ -147,13 +157,13 @@ func (r *Run) check(condition string, since int) error {
 			return fmt.Errorf("%s has not fallen", rest)
 		}
 	case "never":
-		if event, _ := r.earliest(rest, since); event > 0 {
+		if event, _ := r.earliest(rest, since, scope{}); event > 0 {
 			return fmt.Errorf("%q has happened in event %d", rest, event)
 		}
 	case "within":
 		return r.within(rest, since)
 	default:
-		if event, _ := r.earliest(condition, since); event == 0 {
+		if event, _ := r.earliest(condition, since, scope{}); event == 0 {
 			return fmt.Errorf("%q has not happened", condition)
 		}
 	}

@@ -21,7 +21,7 @@ type Desk struct {
 	branches []*Run
 	run      *Run     // The branch that is shown.
 	story    *telling // Nil if there is none.
-	attempt  *Run     // The learner's own run that was shown last at its task.
+	attempt  *Run     // The student's own run that was shown last.
 	judged   *Run     // That of the verdict, nil if another is open.
 	errand   *errand  // The request that has paused, nil if none has.
 }
@@ -54,6 +54,9 @@ type Request struct {
 	Number  int      `json:"number,omitempty"`
 	Content *Content `json:"content,omitempty"`
 	Sliced  bool     `json:"sliced,omitempty"` // A long request may reply with Busy.
+	// Attempts are earlier values of Telling.Attempt. A story that opens goes on with the first of its own,
+	// unless the fragment has an attempt.
+	Attempts []string `json:"attempts,omitempty"`
 }
 
 // Reply answers a request. It has a view unless the request only asks for something.
@@ -78,7 +81,7 @@ func (d *Desk) handle(q Request) (reply Reply) {
 		d.Library = d.Library.taped(q.Content)
 		d.content, reply.Variants = *cmp.Or(q.Content, &Content{}), d.Library.variants()
 		reply.Compositions, reply.Offered = d.Library.compositions(), offered()
-		if err = d.visit(q.Text); d.run == nil {
+		if err = d.visit(q.Text, q.Attempts...); d.run == nil {
 			err = errors.Join(err, d.visit(firstRun))
 		}
 		reply.View = d.view()
@@ -108,7 +111,7 @@ var errCalm = errors.New("nothing more happens by itself: give a process work, o
 func (d *Desk) change(q Request) (err error) {
 	switch q.Op {
 	case "visit":
-		return d.visit(q.Text)
+		return d.visit(q.Text, q.Attempts...)
 	case "open":
 		return d.replace(d.Library.opened(q.Text, true))
 	case "import":
@@ -183,7 +186,7 @@ func (d *Desk) show(r *Run) {
 	if !slices.Contains(d.branches, r) {
 		d.branches = append(d.branches, r)
 	}
-	if d.story.atTask() && !d.story.owns(r) && !r.borrowed {
+	if r.author == byStudent {
 		d.attempt = r
 	}
 	d.run = r
@@ -213,11 +216,14 @@ func (d *Desk) judge(v *Verdict) error {
 	return d.adopt(v.Sound, "a sound part")
 }
 
-// adopt opens a run that was made from the present one, as a new branch.
+// adopt opens a run that was made from the present one, as a new branch. It is never the student's own.
 func (d *Desk) adopt(fragment, name string) error {
 	r, err := d.Library.linked(fragment)
 	if r != nil {
-		r.name, r.borrowed = name, d.run.borrowed
+		r.name = name
+		if d.run.author == bySolution {
+			r.author = bySolution
+		}
 		d.show(r)
 	}
 	return err

@@ -28,7 +28,7 @@ var errEmptyRun = errors.New("nothing has happened yet, so there is nothing to d
 func (d *Desk) export(kind string) ([]File, error) {
 	r, out := d.run, &strings.Builder{}
 	if fall := d.fall(); fall != nil && fall.Event > r.At() && kind != "slide" {
-		defer r.Seek(r.At())
+		r = r.fork(true) // A stopped export must leave the page where it is.
 		r.Seek(fall.Event)
 	}
 	o := draw.DefaultOptions()
@@ -94,6 +94,9 @@ func (r *Run) stills() (all []scene.Still, _ error) {
 	}
 	f := r.fork(true)
 	for _, step := range steps {
+		if r.pause != nil && !r.pause(step.first, r.At()) {
+			break
+		}
 		f.Seek(min(step.last, r.At()))
 		all = append(all, f.still(step.first-1, nil))
 	}
@@ -121,6 +124,9 @@ func pictures(name string, pages [][]byte, err error) (files []File, _ error) {
 // withSchedule makes the file of the schedule, and for a test or a story the file that plays it.
 func (r *Run) withSchedule(kind string) ([]File, error) {
 	const name = "schedule.json"
+	if r.author == bySolution {
+		return nil, errors.New("the schedule of a shown solution: expected a run of your own")
+	}
 	s, out := r.fork(r.At() == 0).session.Schedule(), &strings.Builder{}
 	if v := r.violationOf(s); v != nil {
 		s.Property, s.Detail = v.Property, v.Detail
@@ -154,7 +160,7 @@ func (r *Run) violationOf(s sim.Schedule) *sim.Violation {
 // draft is a story with a step for each column, for its author to edit.
 func (r *Run) draft() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "# A run of %s\n\nA run that was made on the teaching page.\n\n", r.subject.Variant.Name)
+	fmt.Fprintf(&b, "# A run of %q\n\nA run that was made on the teaching page.\n\n", r.subject.Variant.Name)
 	b.WriteString("## The beginning\n\nNothing has happened yet.\n")
 	c, before := r.chart(), 0
 	for _, o := range c.columns[1 : c.of[r.At()]+1] {

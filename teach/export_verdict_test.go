@@ -10,6 +10,7 @@ import (
 
 	"paxon/sim"
 	"paxon/sim/replay"
+	"paxon/sim/tell"
 	"paxon/teach"
 )
 
@@ -69,4 +70,34 @@ func TestAnExportOfARewoundRunWithoutAViolationEndsAtThePresent(t *testing.T) {
 	d.ask(teach.Request{Op: "seek", Number: 1})
 	require.Empty(t, d.exportedSchedule().Property)
 	require.Equal(t, 1, d.exportedSchedule().Events)
+}
+
+func TestAnExportOfSlidesReportsItsProgressAndCanBeStopped(t *testing.T) {
+	d := open(t, "paxos consensus", "p1 proposes X", ">", ">", ">")
+	address, export := d.do("link", "").Link, teach.Request{Op: "export", Text: "slides", Sliced: true}
+	reply := d.ask(export)
+	require.NotNil(t, reply.Busy)
+	for reply.Busy != nil {
+		reply = d.do("resume", "")
+	}
+	require.Equal(t, d.do("export", "slides").Files, reply.Files)
+
+	d.ask(export)
+	require.Contains(t, d.try(teach.Request{Op: "stop"}).Notice, "stopped")
+	require.Equal(t, address, d.do("link", "").Link)
+}
+
+func TestAnExportedStoryKeepsTheNameOfItsVariant(t *testing.T) {
+	d := open(t, "caspaxos/rounds-restart register", "p1 appends X")
+	title, _, _ := strings.Cut(d.do("export", "story").Files[1].Text, "\n")
+	require.Contains(t, tell.Lamport.Say(title), "caspaxos/rounds-restart")
+}
+
+func TestThePageNamesAPropertyOfCASPaxosAsItsExportsDo(t *testing.T) {
+	forked := teach.Story{Name: "a", Steps: []teach.Step{{Orders: []string{
+		"open caspaxos/one-promise register", "cut p1 | p3", "p1 appends X", "until p1 answers",
+		"p3 appends Y", "until p3 answers",
+	}}}}
+	d := load(t, "story=a", teach.Content{Stories: []teach.Story{forked}})
+	require.Contains(t, d.Fall.Promise, d.exportedSchedule().Property)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"paxon/teach/scene"
 )
@@ -18,7 +19,7 @@ func (t Task) goals(scenes []Scene, r *Run) (all []scene.Goal) {
 			goal.Text = t.Aims[n]
 		}
 		goal.Text = r.style.words.Say(goal.Text)
-		if err := t.checkGoal(n, r, since); err != nil && forbids(condition) {
+		if err := t.checkGoal(n, scenes, r); err != nil && forbids(condition) {
 			goal.State = "spoiled"
 			goal.Event, goal.Why = r.spoiler(condition, since, err)
 		} else if err != nil {
@@ -34,15 +35,16 @@ func (t Task) goals(scenes []Scene, r *Run) (all []scene.Goal) {
 	return all
 }
 
-// checkGoal returns an error unless the goal with an index holds for the events after since. A goal
+// checkGoal returns an error unless the goal with an index holds for the events of the task. A goal
 // "then PATTERN" counts only the events after those that the goals above it ask for.
-func (t Task) checkGoal(n int, r *Run, since int) error {
-	pattern, ordered := strings.CutPrefix(t.Goals[n], then)
-	if !ordered {
-		return r.check(t.Goals[n], since)
-	}
-	if r.reachedAt(t.Goals[:n+1], since) == 0 {
+func (t Task) checkGoal(n int, scenes []Scene, r *Run) error {
+	switch pattern, ordered := strings.CutPrefix(t.Goals[n], then); {
+	case !isPattern(t.Goals[n]):
+		return r.check(t.Goals[n], scenes[t.From].To)
+	case ordered && !t.reaches(t.Goals[:n+1], scenes, r):
 		return fmt.Errorf("%q has not happened after the goals above it", pattern)
+	case !ordered && !t.reaches(t.Goals[n:n+1], scenes, r):
+		return fmt.Errorf("%q has not happened", pattern)
 	}
 	return nil
 }
@@ -50,9 +52,10 @@ func (t Task) checkGoal(n int, r *Run, since int) error {
 // then begins a goal whose event must follow those of the goals above it.
 const then = "then "
 
-// reachedAt is the first event after since by which the run has shown the events of some goals, in the order
-// that they demand. It is 0 if one is missing.
-func (r *Run) reachedAt(goals []string, since int) (reached int) {
+// reaches says whether a run has shown the events of some goals, in the order that they demand.
+func (t Task) reaches(goals []string, scenes []Scene, r *Run) bool {
+	since, reached := scenes[t.From].To, 0
+	only := scope{goals: strings.Join(t.Goals, " "), strange: t.strangeValues(scenes, r)}
 	for _, goal := range goals {
 		if !isPattern(goal) {
 			continue
@@ -62,13 +65,34 @@ func (r *Run) reachedAt(goals []string, since int) (reached int) {
 		if ordered {
 			after = max(since, reached)
 		}
-		event, _ := r.earliest(pattern, after)
+		event, _ := r.earliest(pattern, after, only)
 		if event == 0 {
-			return 0
+			return false
 		}
 		reached = max(reached, event)
 	}
-	return reached
+	return true
+}
+
+// strangeValues lists the values of a run that no goal can mean, whatever words they have. A goal can mean a
+// single letter, and a value of the story or of its solution.
+func (t Task) strangeValues(scenes []Scene, r *Run) []string {
+	known := scenes[t.From].Run.payloads()
+	for _, button := range slices.Concat(t.Needs, ButtonsFor(t.Solution)) {
+		i, _ := r.parse(strings.ReplaceAll(" "+button+" ", " ? ", " p1 ")) // Some buttons are no orders.
+		known = append(known, i.Payload)
+	}
+	return slices.DeleteFunc(r.payloads(), func(value string) bool {
+		return len(value) == 1 && unicode.IsLetter(rune(value[0])) || slices.Contains(known, value)
+	})
+}
+
+// payloads lists the values of all interventions.
+func (r *Run) payloads() (all []string) {
+	for _, i := range r.session.Schedule().Interventions {
+		all = append(append(all, i.Payload), i.More...)
+	}
+	return all
 }
 
 // isPattern says whether a condition asks for an event.
@@ -91,7 +115,7 @@ func (r *Run) spoiler(condition string, since int, broken error) (event int, why
 		short, _ := Promise(p.Property)
 		return p.Event, fmt.Sprintf("“%s” has fallen: %s", short, r.sentence(p.Event))
 	case "never":
-		event, clause := r.earliest(pattern, since)
+		event, clause := r.earliest(pattern, since, scope{})
 		return event, r.plainly("Spoiled: " + clause + ".")
 	}
 	return 0, "Spoiled by " + broken.Error() + "."
@@ -102,7 +126,8 @@ func (d *Desk) again() error {
 	if !d.story.atTask() {
 		return errors.New("there is no task: go to the end of a story")
 	}
-	d.branches = slices.DeleteFunc(d.branches, func(r *Run) bool { return r == d.attempt || r.borrowed })
+	isOver := func(r *Run) bool { return r == d.attempt || r.author == bySolution }
+	d.branches = slices.DeleteFunc(d.branches, isOver)
 	d.turnTo(d.story.step)
 	return nil
 }

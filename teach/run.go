@@ -21,8 +21,7 @@ type Run struct {
 	session *sim.Session
 	setting sim.Schedule // As it was opened, for the fields that no intervention changes.
 	name    string       // Of its branch.
-	// borrowed says that the run is the shown solution of a task, or continues it. It earns nothing.
-	borrowed bool
+	author  author
 
 	trace []sim.TraceEvent
 	turns []turn // By event. The first one has the starts of the processes.
@@ -37,6 +36,15 @@ type Run struct {
 	reasons  map[string]tell.Reason   // Of fallen properties.
 	fall     *sim.Property            // The gravest at the last event that was seen.
 }
+
+// author says whose run it is. A branch has the author of the run that it continues.
+type author int
+
+const (
+	byAnyone   author = iota // It is from a story, a search or free play.
+	byStudent                // It has begun as an attempt at a task. No other run earns anything.
+	bySolution               // It has begun as the shown solution of a task. No address or schedule has it.
+)
 
 // turn is what a run keeps of one event beside its trace.
 type turn struct {
@@ -191,7 +199,7 @@ func (r *Run) cut() {
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
 		subject: r.subject, kind: r.kind, promises: r.promises, style: r.style, fall: r.gravest(),
-		reasons: map[string]tell.Reason{}, pause: r.pause, borrowed: r.borrowed,
+		reasons: map[string]tell.Reason{}, pause: r.pause, author: r.author,
 		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}
 	f.open(r.session.Schedule())

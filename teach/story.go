@@ -127,14 +127,14 @@ func (t Task) attempt(scenes []Scene) *Run {
 	scene.Run.Seek(scene.To)
 	r := scene.Run.fork(t.Keep)
 	r.restyle(style{r.style.words, scene.unfolded})
-	r.name = attemptBranch
+	r.name, r.author = attemptBranch, byStudent
 	return r
 }
 
 // solved is the run of the task's solution.
 func (t Task) solved(scenes []Scene) (*Run, error) {
 	r := t.attempt(scenes)
-	r.name, r.borrowed = solutionBranch, true
+	r.name, r.author = solutionBranch, bySolution
 	for _, order := range t.Solution {
 		if err := r.Order(order); err != nil {
 			return nil, fmt.Errorf("%s: %w", order, err)
@@ -146,7 +146,7 @@ func (t Task) solved(scenes []Scene) (*Run, error) {
 // missing is the first goal that a run has not reached, nil if it has reached all.
 func (t Task) missing(scenes []Scene, r *Run) error {
 	for n := range t.Goals {
-		if err := t.checkGoal(n, r, scenes[t.From].To); err != nil {
+		if err := t.checkGoal(n, scenes, r); err != nil {
 			return err
 		}
 	}

@@ -33,6 +33,10 @@ type Telling struct {
 	// Earned says that the link of the screen solves the task. It differs from Solved only while a run is
 	// shown that is not the learner's own.
 	Earned bool `json:"earned,omitempty"`
+	// Attempt is the fragment of the task with the student's own run, at any step. It is empty if there is
+	// none. Borrowed says that the task shows another run.
+	Attempt  string `json:"attempt,omitempty"`
+	Borrowed bool   `json:"borrowed,omitempty"`
 	// Lost says why the run can no longer solve the task.
 	Lost string `json:"lost,omitempty"`
 
@@ -153,9 +157,10 @@ func (d *Desk) catchUp() {
 func (d *Desk) telling() *Telling {
 	t, say := d.story, d.style.words.Say
 	shown := &Telling{Name: t.Name, Title: say(t.Title), Step: t.step + 1, Steps: len(t.scenes) + 1}
+	shown.Attempt = d.own()
 	if t.atTask() {
 		shown.Text, shown.Solvable = say(t.Task.Text), len(t.Task.Solution) > 0
-		shown.Needs = t.Task.Needs
+		shown.Needs, shown.Borrowed = t.Task.Needs, d.run.author != byStudent
 		d.assess(shown)
 		for _, hint := range t.Task.Hints {
 			shown.Hints = append(shown.Hints, say(hint))
@@ -180,19 +185,17 @@ func (d *Desk) assess(shown *Telling) {
 	if len(t.Task.Goals) == 0 {
 		return
 	}
-	shown.Earned = d.tried() && t.Task.unsolved(t.scenes, d.attempt) == nil
-	if t.owns(d.run) {
-		return
-	}
+	shown.Earned = shown.Attempt != "" && t.Task.unsolved(t.scenes, d.attempt) == nil
 	shown.Solved = shown.Earned
-	if d.run != d.attempt {
+	if shown.Borrowed {
 		shown.Solved = t.Task.unsolved(t.scenes, d.run) == nil
 	}
 	shown.Goals = t.Task.goals(t.scenes, d.run)
 	shown.Lost = t.Task.deadEnd(t.scenes, d.run)
-	copied := d.run.borrowed && d.run.name != solutionBranch
+	copied := shown.Borrowed && d.run.name != solutionBranch
 	if copied {
-		shown.Solved, shown.Lost = false, "It continues the shown solution, which earns nothing."
+		shown.Solved = false
+		shown.Lost = "It is not your own, but comes from the story, a search or the shown solution."
 	}
 	if copied || t.Task.disqualified(t.scenes, d.run) != nil {
 		for n, goal := range shown.Goals {
