@@ -83,7 +83,7 @@ type paper struct {
 	Rules    []scene.Line // Of Paxos. There are none if all stories are of CASPaxos.
 	CASPaxos *changeSheet // It is nil unless a story is of CASPaxos.
 	Chapters []chapter
-	Stories  []chapter // The chapters that have one.
+	Stories  []chapter // The first chapter of each story.
 }
 
 // chapter is a part of a lecture, with its story unless it has slides.
@@ -111,6 +111,9 @@ func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte
 			if err := p.illustrate(&c, known); err != nil {
 				return nil, err
 			}
+		}
+		isSame := func(earlier chapter) bool { return earlier.Name == c.Name }
+		if part.Slides == "" && !slices.ContainsFunc(data.Stories, isSame) {
 			data.Stories = append(data.Stories, c)
 		}
 		data.Chapters, data.Minutes = append(data.Chapters, c), c.End
@@ -205,7 +208,7 @@ func layers() []layer {
 		of("Weak leader election", "`leader()` names the process that the failure detector Ω trusts.",
 			sim.EventualLeadership),
 		of("Total order broadcast",
-			"The leader proposes batches of messages in instances L1, L2, … Deliveries follow that order.",
+			"The leader proposes a batch of messages in each instance. Deliveries follow their order.",
 			sim.TotalOrder, sim.Validity, sim.ClientOrder, sim.Termination, sim.Agreement),
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"paxon/sim/tell"
 	"paxon/teach"
 	"paxon/teach/stories"
 )
@@ -65,6 +66,23 @@ func TestPapersEscapeTextAndTakeAnEmptyRun(t *testing.T) {
 	const expected = "<em>One</em> &lt;b&gt; <code>1 &lt; 2</code><br>Two"
 	if !strings.Contains(handout, expected) || !strings.Contains(notes, expected) {
 		t.Errorf("expected %s in both papers", expected)
+	}
+}
+
+func TestAHandoutSaysNothingTwice(t *testing.T) {
+	s := teach.Story{
+		Name:  "a",
+		Steps: []teach.Step{{Text: "The step.", Orders: []string{"open paxos consensus"}}},
+		Task:  teach.Task{Text: "The homework."},
+	}
+	files, err := stories.Printer{Words: tell.Lamport}.Papers(lectureOf(s, s), []teach.Story{s})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, expected := range map[string]int{"The step.": 1, "The homework.": 1, "slots slot": 0} {
+		if n := strings.Count(string(files["handout.html"]), text); n != expected {
+			t.Errorf("the handout has %q %d times: expected %d", text, n, expected)
+		}
 	}
 }
 
