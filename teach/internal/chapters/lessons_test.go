@@ -94,7 +94,7 @@ func TestTheProofMarksItsOtherRun(t *testing.T) {
 	require.Len(t, steps, induction+1)
 	for _, f := range steps {
 		own := f.Scene.Quorums[0].Value == "X"
-		assert.Equal(t, own, f.Run == "Your run", f.Text)
+		assert.Equal(t, own, f.Run == "", f.Text)
 		assert.Equal(t, own, f.Title == steps[0].Title, f.Text)
 	}
 }

@@ -54,7 +54,7 @@ func (g *game) proof() (steps []Frame) {
 	fourth := argument{third.game, third.first, third.later[1:]}
 	lit := [...]act{learning, preparing, promising, adopting, adopting, adopting}
 	for step, p := range []argument{own, own, own, own, third, fourth} {
-		title, whose := "Why it cannot break", "Your run"
+		title, whose := "Why it cannot break", "" // The page knows whose run it is.
 		if step >= leftover {
 			title, whose = "Another run, with a leftover", "Another run: that of chapter 6, where Y is chosen"
 		}
@@ -79,7 +79,7 @@ func (p argument) texts() []string {
 	next, w := p.later[0], name(p.shared()[0])
 	v, k, higher := p.first.value, p.first.round.Number, next.round.Number
 	return []string{
-		choice: fmt.Sprintf("Take the lowest ballot that chooses a value. In your run it is ballot %[2]d: a "+
+		choice: fmt.Sprintf("Take the lowest ballot that chooses a value. In this run it is ballot %[2]d: a "+
 			"quorum, %[3]s, accepted %[1]s. Why can no higher ballot choose anything else?",
 			v, k, listed(p.choosers())),
 		overlap: fmt.Sprintf("Take the next higher ballot that sends Accept, here ballot %d. It first "+
@@ -91,7 +91,7 @@ func (p argument) texts() []string {
 		adoption: fmt.Sprintf("Ballot %[3]d hears only of lower ballots that sent Accept, and the highest "+
 			"of those is ballot %[2]d. So no report beats that of %[4]s, and ballot %[3]d must adopt %[1]s.",
 			v, k, higher, w),
-		leftover: fmt.Sprintf("What if another value is reported too? Your run need not show that. In "+
+		leftover: fmt.Sprintf("What if another value is reported too? One run need not show that. In "+
 			"*chapter 6*, ballot %[2]d chose %[1]s. Ballot %[3]d hears of no ballot above %[2]d, and "+
 			"ballot %[2]d carries only %[1]s. So the leftover %[4]s is from a lower ballot, and "+
 			"*the highest ballot* picks %[1]s.",

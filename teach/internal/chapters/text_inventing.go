@@ -77,7 +77,7 @@ func half() Chapter {
 			{"Bob reaches only C and D. They know nothing of X, and choose Y.", "Bob-C Bob-D"},
 		},
 		Outcome:  "You broke agreement",
-		Lesson:   "Two values are chosen. Your two halves share no acceptor, so neither knew of the other.",
+		Lesson:   "Two values are chosen. The two halves share no acceptor, so neither knew of the other.",
 		Question: "How many acceptors should a value need?",
 		Answers: []Answer{
 			{

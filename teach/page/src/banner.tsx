@@ -63,9 +63,11 @@ function useFocusAfter(...changes: unknown[]) {
 function Task({ story }: { story: Telling }) {
   const [taken, setTaken] = useState(0);
   useFocusAfter(taken, story.solving);
-  const { goals, hints = [], solved, earned, lost, solving, solvable, how } = story;
+  const { goals, hints = [], solved, earned, lost, solving, solvable, how, borrowed, attempt } = story;
   const spoiled = goals?.some((goal) => goal.state === "spoiled");
   const own = solutionOf(story.name);
+  // Beside a run that is not the student's, Again would discard the attempt unseen.
+  const [caption, op] = borrowed && attempt ? ["Your attempt", "turn"] : ["Again", "again"];
   return (
     <>
       {how ? (
@@ -83,17 +85,15 @@ function Task({ story }: { story: Telling }) {
         {earned && <b class="holds solved">✓ Solved.</b>}
         {!earned && solved && <b class="holds solved">✓ That solves it, but earns nothing.</b>}
         {!solved && !solving && story.needs?.map((need) => <Need key={need} of={need} />)}
-        <Button class={spoiled || lost ? "main" : ""} onClick={() => send({ op: "again" })}>
-          Again
+        <Button class={spoiled || lost ? "main" : ""} onClick={() => send({ op })}>
+          {caption}
         </Button>
         {taken < hints.length && !solved && !solving && (
           <Button data-hint onClick={() => setTaken(taken + 1)}>
             {taken ? "Another hint" : "Hint"}
           </Button>
         )}
-        {own && (!solved || solving) && (
-          <Button onClick={() => leave({ op: "visit", text: own })}>Your solution</Button>
-        )}
+        {own && !earned && <Button onClick={() => leave({ op: "visit", text: own })}>Your solution</Button>}
         {solvable && !solving && (
           <Button class="quiet" onClick={() => send({ op: "solve" })}>
             Show a solution

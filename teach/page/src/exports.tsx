@@ -3,7 +3,8 @@
 import { downloadZip } from "client-zip";
 import { framed, frameOf } from "./address";
 import { served } from "./engine";
-import { address, leave, notice, recorded, send, view } from "./state";
+import { address, busy, leave, notice, recorded, send, view } from "./state";
+import type { Reply } from "./types";
 import { Button, Form, show } from "./widgets";
 
 const report = (text: unknown) => {
@@ -21,7 +22,9 @@ async function png(svg: string): Promise<Blob> {
 
 /** Saves the files of an export: one as it is, several in a ZIP file. */
 async function save(kind: string, format: string) {
-  const { files = [] } = send({ op: "export", text: kind });
+  if (busy.value) return; // The sheet shows with what.
+  const reply = await new Promise<Reply>((done) => send({ op: "export", text: kind, done }));
+  const { files = [] } = reply.notice ? {} : reply;
   const entries = [];
   for (const { name, text } of files) {
     report(`making file ${entries.length + 1} of ${files.length}`);

@@ -10,24 +10,9 @@ import { Living } from "./living";
 import { Stories } from "./map";
 import { place } from "./place";
 import { Run } from "./run";
-import { busy, halt, sheet, view } from "./state";
+import { sheet, view } from "./state";
 import { Teach, Unframe } from "./teach";
-import { Button, Sheet } from "./widgets";
-
-/** The progress of a long run. */
-function Progress() {
-  return (
-    busy.value && (
-      <aside class="busy panel row" aria-label="Progress">
-        <label>
-          Event {busy.value.event} of {busy.value.of}{" "}
-          <progress value={busy.value.event} max={busy.value.of} />
-        </label>
-        <Button onClick={halt}>Stop</Button>
-      </aside>
-    )
-  );
-}
+import { Progress, Sheet } from "./widgets";
 
 function Place() {
   if (place.value === "run" && view.value) return <Run />;
@@ -54,8 +39,7 @@ function Page() {
       <Header />
       <Place />
       <Unframe />
-      <Progress />
-      {sheet.value && <Sheet key={sheet.value.title} {...sheet.value} />}
+      {sheet.value ? <Sheet key={sheet.value.title} {...sheet.value} /> : <Progress />}
     </>
   );
 }

@@ -55,7 +55,10 @@ function progress(kind: string, ticksKey: string) {
     /** The name of the one that was open last. */
     last: () => stored(`${kind}.last`),
     /** The next visit begins anew. */
-    close: (name: string) => store(`${kind}.${name}.place`, ""),
+    close(name: string) {
+      store(`${kind}.${name}.place`, "");
+      store(`${kind}.${name}.attempt`, "");
+    },
   };
 }
 
@@ -65,6 +68,10 @@ export const storyProgress = progress("story", "done");
 /** The fragment of the student's solution of a story's task. It is empty if there is none. */
 export const solutionOf = (story: string) => stored(`story.${story}.solution`);
 export const keepSolution = (story: string, fragment: string) => store(`story.${story}.solution`, fragment);
+
+/** The fragment of the attempt that the student has worked on last. It is empty if there is none. */
+export const attemptAt = (story: string) => stored(`story.${story}.attempt`);
+export const keepAttempt = (story: string, fragment: string) => store(`story.${story}.attempt`, fragment);
 
 /** The fragment that resumes a story, or begins it. */
 export const resuming = (story: string) => storyProgress.placeIn(story) || beginning(story);

@@ -103,12 +103,15 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
   const [zoom, setZoom] = useState(1);
   const magnify = (by: number) => setZoom((z) => Math.max(0.25, Math.min(z * by, 8)));
   const first = columns ? from : Math.min(from, ...hops.map((h) => h.begin));
-  const margin = (marks.some((m) => (m.value?.length ?? 0) > 2) && width > 40 * em ? 5.5 : 2.5) * em;
-  const column = Math.min(11 * em, (width - 2 * margin) / (columns ?? Math.max(to - from + 0.5, 4))) * zoom;
+  const hasLongValues = marks.some((m) => (m.value?.length ?? 0) > 2);
+  const margin = (hasLongValues && width > 40 * em ? 5.5 : 2.5) * em;
+  const rightMargin = (hasLongValues || columns ? 5.5 : 2.5) * em;
+  const room = width - margin - rightMargin;
+  const column = Math.min(11 * em, room / (columns ?? Math.max(to - from + 0.5, 4))) * zoom;
   const band = (height - 1.7 * em) / lanes.length;
   const x = (n: number) => margin + (n - first) * column;
   const scale: Scale = { em, column, band, x, y: (lane) => 1.6 * em + (lane - 0.5) * band };
-  const whole = Math.max(width, Math.floor(x(to + 0.5) + margin));
+  const whole = Math.max(width, Math.floor(x(to + 0.5) + rightMargin));
   useLayoutEffect(() => {
     const inSight = x(zoom > 1 ? now : from) - (zoom > 1 ? width / 2 : margin);
     ref.current?.scrollTo({ left: inSight });
@@ -154,7 +157,7 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
               ))}
             {delays.length === 0 && (
               <text class="empty" x={margin} y="1.15em">
-                The record: one column for each message delay
+                One column for each message delay
               </text>
             )}
             {lanes.map((name, n) => (

@@ -164,7 +164,7 @@ function Details() {
 function gestures(): string {
   const { stage, coming, story } = view.value;
   if (stage.messages) return "Tap a message to deliver it, its ✕ to lose it, and a process to crash it.";
-  if (story?.lost) return "No message is in flight. Press “Again” to begin anew.";
+  if (story?.lost && !story.borrowed) return "No message is in flight. Press “Again” to begin anew.";
   if (coming?.some((c) => !c.held && !c.vain))
     return "No message is in flight. Press “next” to let time pass.";
   return "No message is in flight. Give a process work, or tap it to crash or restart it.";

@@ -8,6 +8,7 @@ export interface Request {
   text?: string;
   number?: number;
   content?: Content;
+  attempts?: string[];
 }
 export interface Reply {
   view?: View;
@@ -211,6 +212,8 @@ export interface Telling {
   solvable?: boolean;
   solved?: boolean;
   earned?: boolean;
+  attempt?: string;
+  borrowed?: boolean;
   lost?: string;
   heading?: string;
   goals?: Goal[];

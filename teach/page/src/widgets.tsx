@@ -3,7 +3,7 @@
 import type { ButtonHTMLAttributes, ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { Words } from "./stage";
-import { notice, sheet, view } from "./state";
+import { busy, halt, notice, sheet, view } from "./state";
 import type { Section } from "./types";
 
 export function Button(props: ButtonHTMLAttributes<HTMLButtonElement>) {
@@ -86,6 +86,21 @@ export function Notice() {
   );
 }
 
+/** The progress of a long run. */
+export function Progress() {
+  return (
+    busy.value && (
+      <aside class="busy panel row" aria-label="Progress">
+        <label>
+          Event {busy.value.event} of {busy.value.of}{" "}
+          <progress value={busy.value.event} max={busy.value.of} />
+        </label>
+        <Button onClick={halt}>Stop</Button>
+      </aside>
+    )
+  );
+}
+
 export function show(title: string, body: VNode) {
   notice.value = "";
   sheet.value = { title, body };
@@ -120,6 +135,7 @@ export function Sheet({ title, body }: { title: string; body: VNode }) {
           </Button>
         </div>
         <Notice />
+        <Progress />
         {body}
       </div>
     </dialog>

@@ -82,16 +82,16 @@ export function Question({ chapter, frame: own, step, turnTo, next }: Solved) {
   );
 }
 
-export function Rule({ chapter, moves, next }: Solved) {
+export function Rule({ chapter, moves, borrowed, next }: Solved) {
   const { frames = [], own } = useMemo(() => ask({ op: "defend", chapter: chapter.name, moves }), []);
   const [playing, setPlaying] = useState(true);
   const { frame, over, rewind } = useReel(frames, 2000, playing);
-  const whose = own ? "your own moves" : "a simpler attack than yours";
+  const whose = borrowed ? "the solution" : own ? "your own moves" : "a simpler attack than yours";
   return (
     <Screen
       chapter={chapter}
       beat="rule"
-      title="You have earned a rule"
+      title={borrowed ? "The rule that mends it" : "You have earned a rule"}
       frame={frame}
       lead={
         <>

@@ -84,6 +84,10 @@ export const { chapters, problem } = paxonChapters;
 
 export const ask = (request: Request): Reply => JSON.parse(paxonLearn(JSON.stringify(request)));
 
+/** The moves of a chapter's solution, or of its first steps. */
+export const solutionOf = (chapter: Chapter, steps?: number) =>
+  chapter.solution.slice(0, steps).flatMap((s) => s.moves.split(" "));
+
 /** The name that follows the last chapter. */
 export const end = "end";
 
@@ -94,6 +98,8 @@ export interface Spot {
   beat: string;
   /** The number of the slide, or of the chosen answer, from 1. It is 0 if none was chosen. */
   step: number;
+  /** The screens after the task have the shown solution, and not the moves. The chapter then gets no tick. */
+  borrowed?: boolean;
 }
 
 export function address(name: string, spot?: Spot): string {
@@ -102,6 +108,7 @@ export function address(name: string, spot?: Spot): string {
     spot?.moves.length && `moves=${spot.moves.join(",")}`,
     spot?.beat && `at=${spot.beat}`,
     spot?.step && `step=${spot.step}`,
+    spot?.borrowed && "solution=1",
   ];
   return fields.filter(Boolean).join("&");
 }
@@ -115,6 +122,7 @@ export function parse(hash: string) {
     moves: fields.get("moves")?.split(",").filter(Boolean) ?? [],
     beat: fields.get("at") ?? "",
     step: Math.max(0, Number.parseInt(fields.get("step") ?? "", 10) || 0),
+    borrowed: fields.has("solution"),
   };
   return { name, chapter: chapters.find((c) => c.name === named), spot };
 }

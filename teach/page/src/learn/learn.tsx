@@ -18,7 +18,8 @@ function Welcome({ unknown }: { unknown: string }) {
     const timer = over && playing ? setTimeout(rewind, 2500) : undefined;
     return () => clearTimeout(timer);
   }, [over, playing]);
-  const next = chapters.find((c) => !done(c));
+  const last = chapters.findIndex((c) => c.name === chapterProgress.last());
+  const next = chapters.find((c, n) => n >= last && !done(c)) ?? chapters.find((c) => !done(c));
   const begun = chapters.some((c) => done(c) || chapterProgress.placeIn(c.name));
   return (
     <div class="learn welcome">

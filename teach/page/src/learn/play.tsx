@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { calm, Goals, type Scene, Stage } from "../stage";
 import { spoken } from "../stage/words";
 import { Button } from "../widgets";
-import { ask, type Chapter, type Frame, type Offer } from "./course";
+import { ask, type Chapter, type Frame, type Offer, solutionOf } from "./course";
 import { useReel } from "./reel";
 import { Caption, Say, Screen, Steady } from "./screen";
 
@@ -62,10 +62,10 @@ function Solution({ chapter, step, show }: { chapter: Chapter; step: number; sho
 
 interface Props {
   chapter: Chapter;
-  /** Those that the screen opens with. */
+  /** The student's own. The shown solution, and what continues it, are borrowed and leave them as they are. */
   moves: string[];
   moved: (moves: string[]) => void;
-  next: () => void;
+  next: (borrowed: boolean) => void;
 }
 
 export function Play(props: Props) {
@@ -75,15 +75,17 @@ export function Play(props: Props) {
   const [buttons] = useState(() => attempt(chapter, []).offers.some((offer) => offer.button));
   const [hints, setHints] = useState(0);
   const [step, setStep] = useState(-1); // Of the solution, while it is shown.
+  const [borrowed, setBorrowed] = useState(false);
   const { moves, offers } = now;
   const { frame, last } = useReel(now.frames, pace);
   const solved = last && now.solved;
   const spoiled = frame.goals?.some((goal) => goal.state === "spoiled");
 
-  const change = (to: Attempt, solutionStep = -1) => {
+  const change = (to: Attempt, borrows = borrowed, solutionStep = -1) => {
     setNow(to);
     setStep(solutionStep);
-    props.moved(to.moves);
+    setBorrowed(borrows);
+    if (!borrows) props.moved(to.moves);
   };
   const keyed = useRef(false);
   const take = (offer?: Offer) => {
@@ -95,11 +97,11 @@ export function Play(props: Props) {
     take(move ? { move } : undefined);
   };
   const solve = (upTo: number) => {
-    const before = (n: number) => chapter.solution.slice(0, n).flatMap((s) => s.moves.split(" "));
-    const to = attempt(chapter, before(upTo + 1), before(upTo).length);
+    const to = attempt(chapter, solutionOf(chapter, upTo + 1), solutionOf(chapter, upTo).length);
     if (upTo === 0 && !calm.value) to.frames.unshift(...attempt(chapter, []).frames);
-    change(to, upTo);
+    change(to, true, upTo);
   };
+  const kept = borrowed ? props.moves : [];
 
   // A delivered message takes the focus with it. News beside the stage may be out of sight on a phone.
   const work = useRef<HTMLDivElement>(null);
@@ -163,11 +165,12 @@ export function Play(props: Props) {
         {solved && (
           <div class="won">
             <b>{chapter.outcome}.</b>
-            <Button class="main" onClick={props.next}>
+            <Button class="main" onClick={() => props.next(borrowed)}>
               Continue
             </Button>
           </div>
         )}
+        {borrowed && <p class="muted">This run is from the solution, so it earns no tick.</p>}
         <div class="row helps">
           {!solved && (
             <Button class="quiet" onClick={() => setHints((hints % chapter.hints.length) + 1)}>
@@ -181,8 +184,8 @@ export function Play(props: Props) {
           >
             Undo
           </Button>
-          <Button class={spoiled ? "main" : "quiet"} onClick={() => change(attempt(chapter, []))}>
-            Again
+          <Button class={spoiled ? "main" : "quiet"} onClick={() => change(attempt(chapter, kept), false)}>
+            {kept.length ? "Your attempt" : "Again"}
           </Button>
           {!solved && (
             <Button class="quiet" onClick={() => solve(0)}>

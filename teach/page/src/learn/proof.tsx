@@ -54,7 +54,7 @@ export function Hunt({ chapter, frame, next }: Solved) {
     >
       <p>
         A rare flaw can hide from thousands of runs. A proof uses only the rules, so it covers every run. It
-        takes the run that you have just played as an example.
+        takes the run that has just solved the task as an example.
       </p>
       <Button class="main" onClick={next}>
         See the proof
@@ -64,7 +64,8 @@ export function Hunt({ chapter, frame, next }: Solved) {
 }
 
 export function Proof(props: Solved) {
-  const { chapter, moves } = props;
+  const { chapter, moves, borrowed } = props;
+  const run = borrowed ? "The solution" : "Your run";
   const steps = useMemo(() => ask({ op: "prove", chapter: chapter.name, moves }).frames ?? [], []);
-  return <Slides {...props} slides={steps} onward="Continue" />;
+  return <Slides {...props} slides={steps.map((step) => ({ run, ...step }))} onward="Continue" />;
 }
