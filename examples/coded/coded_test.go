@@ -36,7 +36,7 @@ func runs(t *testing.T, seeds uint64) {
 		require.NoError(t, err)
 		require.NoError(t, v.Check(processes))
 		for seed := range seeds {
-			require.Nil(t, sim.Run(sim.UsualConfig(v, processes), seed, nil).Violation,
+			require.Nil(t, sim.Run(sim.UsualConfig(v.WithStrictChecks(), processes), seed, nil).Violation,
 				"%s, seed %d", name, seed)
 		}
 	}

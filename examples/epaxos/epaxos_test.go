@@ -38,7 +38,7 @@ func runs(t *testing.T, seeds uint64) {
 	for _, name := range forms() {
 		for _, processes := range []int{1, 3, 4, 5, 7} {
 			for seed := range max(1, 3*seeds/uint64(processes*processes)) {
-				r := sim.Run(sim.UsualConfig(compose(t, name), processes), seed, nil)
+				r := sim.Run(sim.UsualConfig(compose(t, name).WithStrictChecks(), processes), seed, nil)
 				require.Nil(t, r.Violation, "%s, %d processes, seed %d", name, processes, seed)
 			}
 		}

@@ -49,7 +49,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		require.NoError(t, c.variant.Check(c.processes))
 		for seed := range seeds {
-			r := sim.Run(sim.UsualConfig(c.variant, c.processes), seed, nil)
+			r := sim.Run(sim.UsualConfig(c.variant.WithStrictChecks(), c.processes), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", c.variant.Name, seed)
 		}
 	}

@@ -36,7 +36,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		v := compose(t, others...)
 		for seed := range seeds {
-			r := sim.Run(sim.UsualConfig(v, 3), seed, nil)
+			r := sim.Run(sim.UsualConfig(v.WithStrictChecks(), 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}
 	}

@@ -30,7 +30,7 @@ func variant(t *testing.T) seasons.Variant {
 
 func violation(v seasons.Variant, seeds uint64) *sim.Violation {
 	for seed := range seeds {
-		if found := sim.Run(sim.UsualConfig(v, 3), seed, nil).Violation; found != nil {
+		if found := sim.Run(sim.UsualConfig(v.WithStrictChecks(), 3), seed, nil).Violation; found != nil {
 			return found
 		}
 	}

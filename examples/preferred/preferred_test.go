@@ -26,7 +26,7 @@ func runs(t *testing.T, seeds uint64) {
 		require.NoError(t, err)
 		require.NoError(t, v.Check(3))
 		for seed := range seeds {
-			r := sim.Run(sim.UsualConfig(v, 3), seed, nil)
+			r := sim.Run(sim.UsualConfig(v.WithStrictChecks(), 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}
 	}

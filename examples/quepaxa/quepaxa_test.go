@@ -29,7 +29,7 @@ func runs(t *testing.T, seeds uint64) {
 	t.Helper()
 	for _, processes := range []int{3, 5} {
 		for seed := range seeds {
-			r := sim.Run(sim.UsualConfig(compose(t), processes), seed, nil)
+			r := sim.Run(sim.UsualConfig(compose(t).WithStrictChecks(), processes), seed, nil)
 			require.Nil(t, r.Violation, "%d processes, seed %d", processes, seed)
 		}
 	}

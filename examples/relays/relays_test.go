@@ -29,7 +29,7 @@ func runs(t *testing.T, seeds uint64) {
 	for _, v := range []seasons.Variant{compose(t), compose(t, fall.Season(), spring.Season())} {
 		for _, processes := range []int{3, 5} {
 			for seed := range seeds {
-				r := sim.Run(sim.UsualConfig(v, processes), seed, nil)
+				r := sim.Run(sim.UsualConfig(v.WithStrictChecks(), processes), seed, nil)
 				require.Nil(t, r.Violation, "%s, %d processes, seed %d", v.Name, processes, seed)
 			}
 		}

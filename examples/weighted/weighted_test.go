@@ -40,7 +40,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		composed := compose(t, v.votes, v.others...)
 		for seed := range seeds {
-			r := sim.Run(sim.UsualConfig(composed, len(v.votes)), seed, nil)
+			r := sim.Run(sim.UsualConfig(composed.WithStrictChecks(), len(v.votes)), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", composed.Name, seed)
 		}
 	}
