@@ -103,10 +103,10 @@ func TestTheTimelineFollowsALoadThatMoves(t *testing.T) {
 }
 
 // underFault runs a load in all three cities for some seconds, with a fault after the first one.
-func underFault(t *testing.T, s Simulation, who At, variant string) predicted {
+func underFault(t *testing.T, s Simulation, who At) predicted {
 	t.Helper()
 	c := inPlaces(threeCities(), 4*time.Second,
-		Setting{Processes: 3, Variant: variant, At: AtAll, Size: 64, Outstanding: 1, Fsync: true})
+		Setting{Processes: 3, At: AtAll, Size: 64, Outstanding: 1, Fsync: true})
 	c.WarmUp, c.Timeline = 0, time.Second
 	if who != "" {
 		c.Kill = &Kill{Who: who, After: 0.25}
@@ -115,7 +115,7 @@ func underFault(t *testing.T, s Simulation, who At, variant string) predicted {
 }
 
 func TestTheClientsOfAKilledLeaderGoOnAtTheNextOne(t *testing.T) {
-	got := underFault(t, Simulation{}, AtLeader, "")
+	got := underFault(t, Simulation{}, AtLeader)
 	assert.Equal(t, &Crash{Process: 1, At: 1}, got.Crash)
 	assert.False(t, got.Gap.Open)
 	assert.Greater(t, got.Gap.Seconds, 0.1, "an election and both phases")
@@ -125,10 +125,10 @@ func TestTheClientsOfAKilledLeaderGoOnAtTheNextOne(t *testing.T) {
 }
 
 func TestALostPlaceTakesItsLoadWithIt(t *testing.T) {
-	got := underFault(t, Simulation{}, "A", "")
+	got := underFault(t, Simulation{}, "A")
 	assert.Equal(t, &Crash{Process: 1, At: 1, Place: "A"}, got.Crash)
 	assert.False(t, got.Gap.Open)
-	assert.Greater(t, got.Gap.Seconds, underFault(t, Simulation{}, "p1", "").Gap.Seconds, "there is no hint")
+	assert.Greater(t, got.Gap.Seconds, underFault(t, Simulation{}, "p1").Gap.Seconds, "there is no hint")
 	assert.InEpsilon(t, 1/0.05+1/0.1, got.Timeline[3].PerSecond, 0.05)
 
 	c := inPlaces(threeCities(), time.Second, Setting{Processes: 3, Size: 64, Outstanding: 1})
@@ -150,7 +150,7 @@ func TestAClusterThatNeverComesBackIsAResult(t *testing.T) {
 
 func TestASlowMachineHoldsUpOnlyThoseWhoWaitForIt(t *testing.T) {
 	slow := func(who At) []Instant {
-		return underFault(t, Simulation{Slow: &Slow{who, 50, 0.25}}, "", "").Timeline
+		return underFault(t, Simulation{Slow: &Slow{who, 50, 0.25}}, "").Timeline
 	}
 	leader, far := slow(AtLeader), slow("C")
 	assert.Equal(t, far[0], leader[0], "before the fault")

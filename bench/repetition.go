@@ -199,7 +199,7 @@ func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, err
 				l.At, l.Counted, l.Elapsed)
 		}
 	}
-	if err := r.addLoads(m.loads, s, slice, m.placeOf); err != nil {
+	if err := addLoads(&r, m.loads, s, slice, m.placeOf); err != nil {
 		return r, err
 	}
 	if len(m.marks) > 0 {

@@ -222,7 +222,8 @@ func (t *trial) measure(ctx context.Context) (r Repetition, err error) {
 		}
 		loads = append(loads, l)
 	}
-	return r, errors.Join(err, r.addLoads(loads, s, t.run.Timeline, t.run.placer(s)))
+	err = errors.Join(err, addLoads(&r, loads, s, t.run.Timeline, t.run.placer(s)))
+	return r, err
 }
 
 // ends returns the condition for the end of a time that begins now. Unless the time is fixed, a closed loop
@@ -244,8 +245,8 @@ func (t *trial) ends(d time.Duration, fixed bool, effort uint64, turns, answers 
 	}
 }
 
-// pass runs until a condition holds. Answers come in bursts, so it goes on to the end of
-// the next one. In a closed loop, the answers are then a multiple of the messages in flight (B2).
+// pass runs until a condition holds. Answers come in bursts, so it goes on to the end of the next one. In a
+// closed loop, the answers are then a multiple of the messages in flight (B2).
 func (t *trial) pass(ctx context.Context, until func() bool) error {
 	if err := t.cluster.Run(ctx, until); err != nil {
 		return err

@@ -20,9 +20,11 @@ type tally struct {
 // record adds the latency of some messages.
 func (t *tally) record(kind Kind, latency time.Duration, times int) error {
 	h := &t.latency
-	if kind == Stable {
+	switch kind {
+	case Delivered:
+	case Stable:
 		h = &t.stable
-	} else if kind == Read {
+	case Read:
 		h = &t.reads
 	}
 	if *h == nil {
@@ -72,10 +74,10 @@ type loadResult struct {
 	Gap      Gap           `json:"gap"`
 }
 
-// addLoads puts together what the loads of a setting have measured. Width is that of the slices of the
+// addLoads puts into r what the loads of a setting have measured. Width is that of the slices of the
 // timeline. With placeOf, the result has the latencies by place.
-func (r *Repetition) addLoads(
-	loads []loadResult, s Setting, width time.Duration, placeOf func(process.ID) string,
+func addLoads(
+	r *Repetition, loads []loadResult, s Setting, width time.Duration, placeOf func(process.ID) string,
 ) error {
 	all, reads, lateness := NewHistogram(), NewHistogram(), NewHistogram()
 	for _, l := range loads {

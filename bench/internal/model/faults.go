@@ -7,7 +7,7 @@ import (
 )
 
 // Slow makes the processor and the disk of a process take so many times as long from now on.
-func (c *Cluster) Slow(p process.ID, times int) { c.machines[p-1].slowness = time.Duration(times) }
+func (c *Cluster) Slow(p process.ID, times int) { c.machines[p-1].slowness = times }
 
 // Kill ends a process for good, as kill -9 does: the others see its connections end. If it is silent, its
 // whole machine is lost, and they see nothing. The clients of the process look for the leader.

@@ -26,7 +26,7 @@ type machine struct {
 	used    Usage
 
 	dead     bool
-	slowness time.Duration // A factor of all costs.
+	slowness int // A factor of all costs.
 
 	processor, uplink, downlink, disk device
 
@@ -140,7 +140,9 @@ func (m *machine) After(d time.Duration, fire func()) (cancel func()) {
 func (m *machine) charge(cost time.Duration) { m.spent += m.takes(cost) }
 
 // takes is how long work of a cost takes on this machine, this time.
-func (m *machine) takes(cost time.Duration) time.Duration { return m.slowness * m.cluster.vary(cost) }
+func (m *machine) takes(cost time.Duration) time.Duration {
+	return time.Duration(m.slowness) * m.cluster.vary(cost)
+}
 
 // post has a call run in the next iteration.
 func (m *machine) post(call func()) {
