@@ -86,6 +86,28 @@ func TestConflictsDelayOnlyPartialOrders(t *testing.T) {
 	}
 }
 
+// A read of epaxos never ends. A short run must not report its writes as if they were the whole load.
+func TestReadsThatNeverEndAreAnError(t *testing.T) {
+	of, err := catalog.New(epaxos.Season())
+	require.NoError(t, err)
+	for _, at := range []At{AtAll, "B/C"} {
+		s := Setting{Processes: 3, Variant: "epaxos", At: at, Size: 64, Rate: 10, Mix: Mix{Reads: 50}}
+		c := inPlaces(threeCities(), 2*time.Second, s)
+		c.Catalog = of
+		_, err = Simulation{FixedDuration: true}.Run(t.Context(), c)
+		require.ErrorContains(t, err, "writes were answered, but no read", at)
+	}
+}
+
+// The run ends before the first read from the farthest place can.
+func TestReadsThatAreStillOnTheirWayAreNoError(t *testing.T) {
+	s := Setting{Processes: 3, At: AtAll, Size: 64, Rate: 3000, Mix: Mix{Reads: 50}}
+	c := inPlaces(threeCities(), 25*time.Millisecond, s)
+	c.WarmUp = 0
+	got := predictOne(t, Simulation{FixedWarmUp: true, FixedDuration: true}, c)
+	assert.Zero(t, medianAt(got.ByPlace, "C", Read))
+}
+
 // Real processes have all kinds of latency in each place, and none is below the round trips that it needs.
 func TestARealRunHasKeysReadsAndPlaces(t *testing.T) {
 	t.Parallel()

@@ -46,9 +46,10 @@ type trial struct {
 // simulatedClient is the load of one broadcaster.
 type simulatedClient struct {
 	tally
-	source *source
-	end    func()
-	lost   bool // With its place.
+	source  *source
+	end     func()
+	lost    bool // With its place.
+	hasRead bool // A read was answered, also in the warm-up.
 }
 
 // simulate runs a point on machines with some costs.
@@ -85,7 +86,30 @@ func (p *predictor) simulate(ctx context.Context, s Setting, costs model.Costs) 
 	point.LeaderChanged = t.cluster.LeaderChanges() > changes && measured.Crash == nil
 	point.count(measured)
 	point.account(before, t.cluster.Used(), t.cluster.Now()-t.from)
-	return point, nil
+	if measured.Crash != nil && measured.Gap.Open { // The cluster may answer nothing any more.
+		return point, nil
+	}
+	return point, t.checkReads(ctx)
+}
+
+// checkReads returns an error if the reads of a client never end, because the figures would silently lack
+// them. A short run may not tell, so it goes on until a read is answered or many should have been.
+func (t *trial) checkReads(ctx context.Context) error {
+	for _, c := range t.clients {
+		if c.hasRead || c.lost || c.source.reads == 0 {
+			continue
+		}
+		late := t.cluster.Alarm(time.Second + leastTrips*t.longest)
+		many := 100 / t.setting.Mix.Reads * float64(leastAnswers*len(t.clients))
+		err := t.cluster.Run(ctx, func() bool { return c.hasRead || late() && float64(t.answers) > many })
+		if err != nil {
+			return err
+		}
+		if !c.hasRead {
+			return errors.New("writes were answered, but no read: expected a variant with linearizable reads")
+		}
+	}
+	return nil
 }
 
 // options are those of a real run. But the heartbeats and probes of 99 processes would take most of the time
@@ -145,6 +169,7 @@ func (t *trial) offer(from *source) {
 	take := func(kind Kind) func(time.Duration, int) {
 		return func(latency time.Duration, messages int) {
 			_ = client.record(kind, latency, messages) // It refuses only a negative latency.
+			client.hasRead = client.hasRead || kind == Read
 			if kind != Stable {
 				t.answers, t.last = t.answers+int64(messages), t.cluster.Now()
 				_ = client.answer(t.last-t.from, latency, messages) // Likewise.
@@ -217,12 +242,9 @@ func (t *trial) measure(ctx context.Context) (r Repetition, err error) {
 		if c.lost {
 			l.Gap = Gap{}
 		}
-		if r.Crash == nil && c.reads == nil && float64(l.Counted)*s.Mix.Reads/100 > leastAnswers {
-			err = errors.New("writes were answered, but no read: expected a variant with linearizable reads")
-		}
 		loads = append(loads, l)
 	}
-	err = errors.Join(err, addLoads(&r, loads, s, t.run.Timeline, t.run.placer(s)))
+	err = addLoads(&r, loads, s, t.run.Timeline, t.run.placer(s))
 	return r, err
 }
 
