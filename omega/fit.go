@@ -99,7 +99,7 @@ func (d *Detector) hindered(voters, heardBy []process.ID) bool {
 func (d *Detector) compare(o *other, h Heartbeat, early bool) {
 	heardMe := o.hearsMe
 	o.fit, o.trusts, o.stays = h.Fit, h.Trusts, h.Extra(stays) != nil
-	if !early {
+	if !early && d.incumbent != 0 {
 		o.beats = min(o.beats+1, confirmingBeats)
 	}
 	o.hearsMe = slices.Contains(h.Hears, d.net.Self())
