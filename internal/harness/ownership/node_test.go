@@ -1,9 +1,11 @@
 package ownership_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"strings"
@@ -16,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/backup"
 	"paxon/node/link"
 	"paxon/node/nodetest"
 	"paxon/node/storage"
@@ -307,6 +310,44 @@ var nodeTrials = map[string]nodeTrial{
 		requireOwn(s.t, read)
 		return nil
 	}},
+
+	"node.Node.Restores": {call: func(s *nodes) any {
+		n := s.restored().Node(1)
+		requireOwn(s.t, func() []register.Instance { return n.Restores() })
+		return nil
+	}},
+	"node.Node.Backup": {call: func(s *nodes) any {
+		n := s.restored().Node(1)
+		requireOwn(s.t, func() []register.Instance {
+			return must(n.Backup(s.ctx, io.Discard, node.BackupOptions{})).Restores
+		})
+		return nil
+	}},
+	"node.Survivor.Backup": {call: func(s *nodes) any {
+		survivor := s.restored().survivor(1)
+		defer survivor.Close()
+		requireOwn(s.t, func() []register.Instance {
+			return must(survivor.Backup(s.ctx, io.Discard)).Restores
+		})
+		return nil
+	}},
+	"node.Survivor.Header": {call: func(s *nodes) any {
+		survivor := s.restored().survivor(1)
+		defer survivor.Close()
+		require.Empty(s.t, survivor.Header(backup.Broadcast).Restores, "its only slice")
+		return nil
+	}},
+}
+
+// restored returns a cluster of one process, which has begun on a backup of p1.
+func (s *nodes) restored() cluster {
+	var file bytes.Buffer
+	taken := must(s.n.Backup(s.ctx, &file, node.BackupOptions{}))
+	return newCluster(s.t, nodetest.Config{Processes: 1, Open: func(c node.Config) (*node.Node, error) {
+		c.Cluster = taken.Name(c.Cluster)
+		must(node.Restore(s.ctx, c, &file))
+		return node.Open(c)
+	}})
 }
 
 // survivor stops a process, and opens its directory.
