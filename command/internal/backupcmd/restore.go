@@ -27,14 +27,19 @@ type Restore struct {
 	// these may stand for a configuration that only its own program can read.
 	From         node.Source
 	Dir, Cluster string
+}
 
+// restoring is a Restore, with what it has found out once it knew the kind of the backup.
+type restoring struct {
+	Restore
 	process node.Config
 	start   string // What starts the process.
 	changes string // See changesFor.
 }
 
 // Run restores the backup in a file.
-func (t Restore) Run(ctx context.Context, file string, s Streams) error {
+func (o Restore) Run(ctx context.Context, file string, s Streams) error {
+	t := &restoring{Restore: o}
 	summary, err := readFile(ctx, file, "restore", s, func(r io.Reader) (backup.Summary, error) {
 		h, _, whole, err := recognize(ctx, r)
 		switch {
@@ -69,7 +74,7 @@ func (t Restore) Run(ctx context.Context, file string, s Streams) error {
 	return err
 }
 
-func (t *Restore) broadcast(ctx context.Context, h backup.Header, r io.Reader) (backup.Summary, error) {
+func (t *restoring) broadcast(ctx context.Context, h backup.Header, r io.Reader) (backup.Summary, error) {
 	l, err := node.LoadConfigIn(t.Program.Catalog, t.From)
 	if err != nil {
 		return backup.Summary{}, fmt.Errorf("the backup is of a broadcast cluster: %w", err)
@@ -80,7 +85,7 @@ func (t *Restore) broadcast(ctx context.Context, h backup.Header, r io.Reader) (
 	return summary, l.Locate(err)
 }
 
-func (t *Restore) store(
+func (t *restoring) store(
 	ctx context.Context, h backup.Header, r io.Reader, notes io.Writer,
 ) (backup.Summary, error) {
 	l, err := host.LoadConfig(t.From)
@@ -97,7 +102,7 @@ func (t *Restore) store(
 	return summary, l.Locate(err)
 }
 
-func (t *Restore) machine(ctx context.Context, r io.Reader) (s backup.Summary, err error) {
+func (t *restoring) machine(ctx context.Context, r io.Reader) (s backup.Summary, err error) {
 	t.process, t.start = node.Config{Cluster: t.Cluster, Dir: t.Dir}, "the program of the state machine"
 	var l node.Loaded[node.Config]
 	if t.Dir == "" {

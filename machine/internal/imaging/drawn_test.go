@@ -97,14 +97,19 @@ const (
 
 // edited changes a field of the struct, or of one that lies within it.
 func (d *drawer) edited(t reflect.Type, how edit) reflect.Type {
-	switch kind := t.Kind(); {
-	case kind == reflect.Pointer:
+	switch t.Kind() {
+	case reflect.Pointer:
 		return reflect.PointerTo(d.edited(t.Elem(), how))
-	case kind == reflect.Slice:
+	case reflect.Slice:
 		return reflect.SliceOf(d.edited(t.Elem(), how))
-	case kind == reflect.Map:
+	case reflect.Map:
 		return reflect.MapOf(t.Key(), d.edited(t.Elem(), how))
+	default:
+		return d.editedStruct(t, how)
 	}
+}
+
+func (d *drawer) editedStruct(t reflect.Type, how edit) reflect.Type {
 	fields := slices.Collect(t.Fields())
 	i := d.IntN(len(fields))
 	switch f := &fields[i]; {
@@ -140,9 +145,12 @@ func (d *drawer) retyped(from reflect.Type) reflect.Type {
 }
 
 func hasDrawnStruct(t reflect.Type) bool {
-	kind := t.Kind()
-	refers := kind == reflect.Pointer || kind == reflect.Slice || kind == reflect.Map
-	return t.Name() == "" && (kind == reflect.Struct || refers && hasDrawnStruct(t.Elem()))
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map:
+		return t.Name() == "" && hasDrawnStruct(t.Elem())
+	default:
+		return t.Name() == "" && t.Kind() == reflect.Struct
+	}
 }
 
 // leavesOf returns the text of each part of a value that is not zero, by its path.
