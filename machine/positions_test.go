@@ -121,7 +121,11 @@ func TestADurableFollowerAppliesARestoredHistoryOnce(t *testing.T) {
 				require.NoError(t, f.CatchUp(c.within(time.Minute)))
 				require.Equal(t, tally{"a": 2 + round}, databases[id].tally, id)
 			}
-			if c.Stop(1, 2); round == 1 {
+			c.Stop(1, 2)
+			for _, f := range of {
+				_ = f.Close() // It waits for the last use of the database.
+			}
+			if round == 1 {
 				databases[1] = &storedTally{tally: tally{}}
 			}
 			c.Start(1, 2)

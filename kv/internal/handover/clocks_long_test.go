@@ -26,7 +26,7 @@ func TestKV1ClocksThatJumpTogetherEndNoKeyOfARunningStore(t *testing.T) {
 	each(t, func(s *store) {
 		<-time.After(2 * time.Second)
 		s.set("lock", kv.Value{TTL: ttl, Mark: s.expiry[1].Mark()})
-		s.wrong = [4]time.Duration{0, time.Hour, time.Hour, time.Hour}
+		s.wrong.Store(&[4]time.Duration{0, time.Hour, time.Hour, time.Hour})
 		s.endsAt(time.Now().Add(ttl), 2*time.Second)
 	})
 }

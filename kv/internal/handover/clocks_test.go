@@ -2,6 +2,7 @@ package handover_test
 
 import (
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -18,14 +19,14 @@ import (
 type skewed struct {
 	handover.Peers
 	self  process.ID
-	wrong *[4]time.Duration
+	wrong *atomic.Pointer[[4]time.Duration]
 }
 
 func (s skewed) PeerLinks() (map[process.ID]link.PeerStats, <-chan struct{}) {
 	links, connected := s.Peers.PeerLinks()
 	for id, l := range links {
 		if !l.Clock.IsZero() {
-			l.Clock = l.Clock.Add(s.wrong[id] - s.wrong[s.self])
+			l.Clock = l.Clock.Add(s.wrong.Load()[id] - s.wrong.Load()[s.self])
 		}
 		links[id] = l
 	}
@@ -34,7 +35,8 @@ func (s skewed) PeerLinks() (map[process.ID]link.PeerStats, <-chan struct{}) {
 
 func (s skewed) clocks() kv.Clocks {
 	c := handover.Clocks(s)
-	c.Earliest, c.Latest = c.Earliest.Add(s.wrong[s.self]), c.Latest.Add(s.wrong[s.self])
+	own := s.wrong.Load()[s.self]
+	c.Earliest, c.Latest = c.Earliest.Add(own), c.Latest.Add(own)
 	return c
 }
 
@@ -49,14 +51,14 @@ type outage struct {
 // endure crashes the processes before any has saved a lifetime. One key ends during the stop, and one later.
 func (o outage) endure(s *store) {
 	const stop = time.Hour
-	s.wrong = o.before
+	s.wrong.Store(&o.before)
 	<-time.After(2 * time.Second)
 	s.set("token", kv.Value{TTL: stop / 2, Mark: s.expiry[1].Mark()})
 	s.set("lock", kv.Value{TTL: stop + ttl/2, Mark: s.expiry[1].Mark()})
 	end := time.Now().Add(stop + ttl/2)
 	s.Kill(1, 2, 3)
 	<-time.After(stop)
-	s.wrong = o.after
+	s.wrong.Store(&o.after)
 	s.Start(o.starting...)
 	<-time.After(5 * time.Second)
 	token, err := s.engines[3].Read(s.t.Context(), "token")

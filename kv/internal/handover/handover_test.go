@@ -3,6 +3,7 @@ package handover_test
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -44,7 +45,7 @@ type store struct {
 	t       *testing.T
 	engines [4]engine
 	expiry  [4]*kv.Expiry
-	wrong   [4]time.Duration // How far each clock is ahead.
+	wrong   atomic.Pointer[[4]time.Duration] // How far each clock is ahead.
 }
 
 func each(t *testing.T, test func(s *store)) {
@@ -54,6 +55,7 @@ func each(t *testing.T, test func(s *store)) {
 			synctest.Test(t, func(t *testing.T) {
 				<-time.After(time.Until(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)))
 				s := &store{t: t}
+				s.wrong.Store(new([4]time.Duration))
 				s.Cluster = nodetest.New(t, nodetest.Config{
 					Open: func(c node.Config) (*node.Node, error) { return s.open(c, open) },
 				})
