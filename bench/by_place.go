@@ -69,9 +69,11 @@ func byPlace(loads []loadResult, placeOf func(process.ID) string) (all []PlaceLa
 		for _, kind := range kinds() {
 			h.Reset()
 			for _, l := range loads {
-				if place == AllPlaces || place == placeOf(l.At) {
-					of := map[Kind][][2]int64{Stable: l.Stable, Delivered: l.Latency, Read: l.Reads}
-					err = cmp.Or(err, UnpackHistogram(h, of[kind]))
+				if place != AllPlaces && place != placeOf(l.At) {
+					continue
+				}
+				if err := UnpackHistogram(h, l.latencies(kind)); err != nil {
+					return nil, err
 				}
 			}
 			if n := h.TotalCount(); n > 0 {
@@ -81,7 +83,7 @@ func byPlace(loads []loadResult, placeOf func(process.ID) string) (all []PlaceLa
 			}
 		}
 	}
-	return all, err
+	return all, nil
 }
 
 func appendNew[T comparable](all []T, one T) []T {

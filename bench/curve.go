@@ -114,7 +114,8 @@ func climbAll(bases []Setting, descends bool, measure func(Setting) ([]Repetitio
 	for _, c := range climbs {
 		for _, factor := range []float64{1.6, 2.5} {
 			s := c.base
-			if s.Rate = math.Round(c.good * factor); s.Rate == 0 || s.Rate > MaxRate {
+			s.Rate = math.Round(c.good * factor)
+			if s.Rate == 0 || s.Rate > MaxRate {
 				continue
 			}
 			if _, err := measure(s); err != nil {

@@ -184,7 +184,8 @@ func (l *load) fill(m *Message, from time.Duration) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.err = cmp.Or(l.err, err); err == nil {
+	l.err = cmp.Or(l.err, err)
+	if err == nil {
 		l.unstable[numberIn(m.Payload[l.source.setting.numberAt():])] = from
 	}
 }

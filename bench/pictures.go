@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,7 +18,10 @@ func (r Report) Draw(dir string, style plot.Style) error {
 	if len(r.Points) == 0 {
 		return nil
 	}
-	if err := cmp.Or(r.saveEachProcess(dir), r.savePlaces(dir)); err != nil {
+	if err := r.saveEachProcess(dir); err != nil {
+		return err
+	}
+	if err := r.savePlaces(dir); err != nil {
 		return err
 	}
 	if r.faulty() {

@@ -29,7 +29,8 @@ func (r Report) addPlaces(all map[string]plot.Picture) {
 		whole := rivals.barsByPlace()
 		parts := slices.Collect(slices.Chunk(whole.Bars, mostLines))
 		for i, bars := range parts {
-			if whole.Bars = bars; len(parts) > 1 {
+			whole.Bars = bars
+			if len(parts) > 1 {
 				all[fmt.Sprint(name, "-", i+1)] = whole
 			} else {
 				all[name] = whole

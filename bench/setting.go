@@ -105,7 +105,8 @@ func (s Setting) withDefaults(of *catalog.Catalog) Setting {
 	if s.At == "" {
 		s.At = AtLeader
 	}
-	if s.Mix.Keyed = s.keyed(); s.Mix.Keys > 0 {
+	s.Mix.Keyed = s.keyed()
+	if s.Mix.Keys > 0 {
 		s.Mix.Distribution = cmp.Or(s.Mix.Distribution, keys.Uniform)
 	}
 	if s.System != "" {

@@ -48,7 +48,9 @@ type share struct {
 // stageAt is the stage at a time since the beginning of the load.
 func (s *shares) stageAt(t time.Duration) stage {
 	passed := float64(t-s.WarmUp) / float64(s.Duration)
-	return s.Stages[min(max(0, int(passed*float64(len(s.Stages)))), len(s.Stages)-1)]
+	reached := max(0, int(passed*float64(len(s.Stages))))
+	last := len(s.Stages) - 1
+	return s.Stages[min(reached, last)]
 }
 
 // pick divides the numbers from 0 to 1 among the shares, and returns the process that has u.
@@ -59,7 +61,8 @@ func (s stage) pick(u float64) process.ID {
 	}
 	left := float64(u * total) // As in pace.advance.
 	for _, one := range s {
-		if left -= one.Weight; left < 0 {
+		left -= one.Weight
+		if left < 0 {
 			return one.Process
 		}
 	}

@@ -77,7 +77,8 @@ func (p *predicted) count(r Repetition) {
 	r.InFirstWindow = p.InFirstWindow
 	p.Messages, p.Elapsed, p.PerSecond, p.MBPerSecond = r.Messages, r.Elapsed, r.PerSecond, r.MBPerSecond
 	p.P50, p.P99, p.ByPlace, p.Timeline, p.measured = r.P50, r.P99, r.ByPlace, r.Timeline, r
-	if p.Crash = r.Crash; r.Crash != nil {
+	p.Crash = r.Crash
+	if r.Crash != nil {
 		p.Gap = r.Gap
 	}
 }

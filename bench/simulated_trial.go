@@ -314,7 +314,8 @@ func (t *trial) kill(who string) (*Crash, error) {
 		crash.Place = who
 	}
 	for _, c := range t.clients {
-		if c.lost = t.run.placeOfLoad(c.source.self) == crash.Place; c.lost {
+		c.lost = t.run.placeOfLoad(c.source.self) == crash.Place
+		if c.lost {
 			c.end()
 		}
 	}

@@ -84,7 +84,8 @@ func (s *source) seek() {
 		return
 	}
 	for draws := 1; s.draw() != s.self; draws++ {
-		if s.next.Skip = draws == mostDraws; s.next.Skip {
+		s.next.Skip = draws == mostDraws
+		if s.next.Skip {
 			return
 		}
 		s.pace.advance()

@@ -74,6 +74,18 @@ type loadResult struct {
 	Gap      Gap           `json:"gap"`
 }
 
+// latencies returns the packed histogram of a kind.
+func (l loadResult) latencies(kind Kind) [][2]int64 {
+	switch kind {
+	case Stable:
+		return l.Stable
+	case Read:
+		return l.Reads
+	default:
+		return l.Latency
+	}
+}
+
 // addLoads puts into r what the loads of a setting have measured. Width is that of the slices of the
 // timeline. With placeOf, the result has the latencies by place.
 func addLoads(
@@ -105,12 +117,13 @@ func addLoads(
 		r.LatenessP50, r.LatenessP99 = Quantile(lateness, 50), Quantile(lateness, 99)
 	}
 	r.Detail = &Detail{Latencies: PackHistogram(all)}
-	var ofTime, ofPlaces error
-	r.Timeline, ofTime = timelineOf(loads, width)
-	if placeOf != nil {
-		r.ByPlace, ofPlaces = byPlace(loads, placeOf)
+	var err error
+	r.Timeline, err = timelineOf(loads, width)
+	if err != nil || placeOf == nil {
+		return err
 	}
-	return cmp.Or(ofTime, ofPlaces)
+	r.ByPlace, err = byPlace(loads, placeOf)
+	return err
 }
 
 // timelineOf adds up the slices of all loads.

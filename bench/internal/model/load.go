@@ -217,9 +217,10 @@ func (s *sender) broadcastAll(payloads [][]byte, done tob.Done) (taken int, o to
 // Burst is a Load.Next for so many messages that are all due at the beginning.
 func Burst(messages int) func() time.Duration {
 	return func() time.Duration {
-		if messages--; messages < 0 {
+		if messages <= 0 {
 			return Never
 		}
+		messages--
 		return 0
 	}
 }

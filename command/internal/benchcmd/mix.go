@@ -56,7 +56,8 @@ func (o *Options) planMixes() error {
 				more = append(more, m)
 			}
 		}
-		if mixes = more; len(mixes) == 0 {
+		mixes = more
+		if len(mixes) == 0 {
 			return cli.Usagef("--%s: none given, expected 0 to 100 percent", list.flag)
 		}
 	}

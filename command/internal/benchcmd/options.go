@@ -1,7 +1,6 @@
 package benchcmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -98,7 +97,10 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 	if err := o.planStudy(); err != nil {
 		return err
 	}
-	if err := cmp.Or(o.planMixes(), o.planDimensions()); err != nil {
+	if err := o.planMixes(); err != nil {
+		return err
+	}
+	if err := o.planDimensions(); err != nil {
 		return err
 	}
 	o.Bench.Settings = o.Dimensions.Settings()

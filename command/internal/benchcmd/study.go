@@ -1,7 +1,6 @@
 package benchcmd
 
 import (
-	"cmp"
 	"context"
 	"io"
 	"slices"
@@ -41,7 +40,10 @@ func (o *Options) planStudy() error {
 	default:
 		return cli.Usagef("--arrivals %q: expected poisson or even", o.Arrivals)
 	}
-	if err := cmp.Or(o.planKill(), o.planSlow()); err != nil {
+	if err := o.planKill(); err != nil {
+		return err
+	}
+	if err := o.planSlow(); err != nil {
 		return err
 	}
 	if err := o.planDelays(); err != nil {
