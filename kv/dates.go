@@ -99,7 +99,8 @@ func (x *Expiry) compareClocks() {
 		return
 	}
 	now := x.now()
-	if d.last, d.read = c, time.Now(); c.Count <= d.counted {
+	d.last, d.read = c, time.Now()
+	if c.Count <= d.counted {
 		// The clocks may have stepped back. New Marks must not look older than the start then.
 		if start := c.Earliest.Add(-now.Time.Sub(d.at.Time)); start.Before(d.start) {
 			d.start = start

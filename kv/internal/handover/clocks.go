@@ -14,7 +14,8 @@ func Clocks(peers Peers) kv.Clocks {
 	now, alone := time.Now(), true
 	earliest, latest := []time.Time{now.Round(0)}, []time.Time{now.Round(0)}
 	for _, l := range links {
-		if alone = alone && l.Left; l.Connected && !l.Clock.IsZero() {
+		alone = alone && l.Left
+		if l.Connected && !l.Clock.IsZero() {
 			// The monotonic clock misses a suspension, and the wall clock may have jumped.
 			monotonic, wall := now.Sub(l.Greeted), now.Sub(l.Greeted.Round(0))
 			earliest = append(earliest, l.Clock.Add(min(monotonic, wall)))
