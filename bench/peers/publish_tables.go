@@ -178,18 +178,20 @@ func ratios() []column {
 // headline is the table of README. It has the loads that all its systems have taken, and the load at which
 // Paxon does worst beside etcd/raft.
 func headline(r bench.Report) string {
-	const digits = 3
 	names := []string{oursByDefault, "etcd-keeping", "hashicorp", "dragonboat"}
-	var columns []column
-	for _, name := range names {
+	columns := []column{columnOf(oursByDefault, "Paxon, messages/s", func(p bench.Point) string {
+		return rounded(median(p, rateOf), 3)
+	})}
+	for _, name := range names[1:] {
 		title, _, _ := strings.Cut(titleOf(name), " (")
-		columns = append(columns, columnOf(name, title, func(p bench.Point) string {
-			return rounded(median(p, rateOf), digits)
-		}))
+		columns = append(columns, column{"÷ " + title, func(at map[string]bench.Point) string {
+			if len(at[name].Repetitions) == 0 {
+				return "not run"
+			}
+			ratio, _ := over(at, oursByDefault, name)
+			return fmt.Sprintf("%.2f", ratio.Estimate)
+		}})
 	}
-	columns = append(columns, column{"Paxon ÷ etcd/raft", func(at map[string]bench.Point) string {
-		return withInterval(besideEtcd(at))
-	}})
 	loads, systems := loadsOf(r)
 	worst := slices.MinFunc(loads, func(a, b string) int {
 		return cmp.Compare(besideEtcd(systems[a]).Estimate, besideEtcd(systems[b]).Estimate)
@@ -203,9 +205,7 @@ func headline(r bench.Report) string {
 		}
 	}
 	return byLoad(shown, columns...) + fmt.Sprintf(
-		"\n[This run](docs/benchmarks.md#results) is of commit `%.12s`. "+
-			"Of its %d loads, the row \"%s\" is Paxon's worst beside etcd/raft.\n",
-		r.Conditions.Commit, len(loads), worst)
+		"\nOf the run's %d loads, the row \"%s\" is Paxon's worst beside etcd/raft.\n", len(loads), worst)
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.

@@ -59,13 +59,13 @@ func TestHeadline(t *testing.T) {
 	require.NoError(t, writePublished(path, r))
 	r, err := readPublished(path)
 	require.NoError(t, err)
-	assert.Equal(t, `| in flight | Paxon | etcd/raft | hashicorp/raft | dragonboat | Paxon ÷ etcd/raft |
-| --- | --: | --: | --: | --: | --: |
-| 8,192 | 1,220,000 | 612,000 | 7 | 14 | 2.00 (2.00–2.00) |
-| 64 | 700 | 1,400 | – | – | 0.50 (0.50–0.50) |
+	assert.Equal(t, `| in flight | Paxon, messages/s | ÷ etcd/raft | ÷ hashicorp/raft | ÷ dragonboat |
+| --- | --: | --: | --: | --: |
+| 8,192 | 1,220,000 | 2.00 | 175000.00 | 87500.00 |
+| 64 | 700 | 0.50 | not run | not run |
 
-[This run](docs/benchmarks.md#results) is of commit `+"`abc`. "+
-		"Of its 3 loads, the row \"64\" is Paxon's worst beside etcd/raft.\n", headline(r))
+Of the run's 3 loads, the row "64" is Paxon's worst beside etcd/raft.
+`, headline(r))
 	assert.Contains(t, details(r), "other machines stole 4.2 % of the processor time")
 	for _, row := range []string{
 		"| 8,192 | 2.00 (2.00–2.00) ahead | 2.00 (2.00–2.00) ahead | 0.50 (0.50–0.50) behind, `etcd-packed`",
