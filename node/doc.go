@@ -106,14 +106,8 @@ package node
 // only if that is small (64 KiB), no mail waits, and the disk is quick: see storage.Storage.ForceIfQuick.
 // Otherwise another goroutine does it, and its end is mail.
 //
-// Some messages are not urgent, and wait up to 500 µs for the next one to the same process, which saves a
-// write:
-//
-//   - DECISIONs, which ride on the next WRITE (§6.4).
-//   - READs, and WRITEs of up to 16 KiB, to a slow follower: its last answer came after the decision. Of two
-//     followers one is enough, and the writes and fsyncs of the other must not delay it.
-//
-// Neither waits if the receiver has forwarded messages, because it waits for their decisions.
+// A DECISION waits up to 500 µs for the next message to the same process, usually a WRITE (§6.4), which saves
+// a write. It does not wait if the receiver has forwarded messages, because it waits for their decisions.
 //
 // # Attachments
 //

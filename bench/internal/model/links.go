@@ -67,9 +67,8 @@ func (m *machine) Send(to process.ID, p retransmit.Packet) {
 	switch delayed := m.delays.Sent(to, p.Body); {
 	case !delayed && !s.unflushed:
 		s.unflushed, m.unflushed = true, append(m.unflushed, s)
-	case delayed && !m.delaying:
-		m.delaying = true
-		m.After(m.spent+sending.MaxDelay, m.flushDelayed)
+	case delayed && m.stopDelay == nil:
+		m.stopDelay = m.After(m.spent+sending.MaxDelay, m.flushDelayed)
 	}
 }
 
@@ -84,11 +83,14 @@ func (m *machine) queue(to process.ID, p retransmit.Packet) *stream {
 }
 
 func (m *machine) flushDelayed() {
-	m.delaying = false
+	m.stopDelay = nil
 	for _, s := range m.streams {
 		s.flush()
 	}
 }
+
+// waits reports whether bytes are queued that the sender has not begun to write.
+func (s *stream) waits() bool { return s.queued > s.flushed }
 
 // call charges a write to a socket, or a read from one.
 func (m *machine) call(cost time.Duration, bytes int) {

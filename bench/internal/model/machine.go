@@ -47,7 +47,7 @@ type machine struct {
 	streams   []*stream // By receiver.
 	unflushed []*stream
 	delays    *sending.Delays
-	delaying  bool // A timer will flush all streams.
+	stopDelay func() // Stops the timer that will flush all streams. Nil if none runs.
 
 	store    store
 	unpruned int // Bytes that were delivered since the history was pruned.
@@ -218,6 +218,10 @@ func (m *machine) launch() {
 		s.flush()
 	}
 	m.unflushed = m.unflushed[:0]
+	if m.stopDelay != nil && !slices.ContainsFunc(m.streams, (*stream).waits) {
+		m.stopDelay()
+		m.stopDelay = nil
+	}
 }
 
 // receive handles a packet of another process. The guards are evaluated after each window of packets.

@@ -113,4 +113,5 @@ func TestADecisionIsDelayed(t *testing.T) {
 	m.Send(to, retransmit.Packet{Body: register.Write{Instance: 2}})
 	m.launch()
 	assert.Equal(t, s.queued, s.flushed)
+	assert.Nil(t, m.stopDelay, "nothing waits, so no timer runs")
 }
