@@ -302,8 +302,6 @@ linters:
             - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
-            - "!${config-path}/internal/inquiry/*.go" # Travels with the logger of a host.
-            - "!${config-path}/internal/lasting/*.go" # Travels with the logger of a host.
             - "!${config-path}/internal/tooling/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.

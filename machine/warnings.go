@@ -6,13 +6,14 @@ import (
 	"io"
 	"time"
 
+	"paxon/internal/hidden"
 	"paxon/internal/lasting"
 )
 
 // This file has the warnings of a replica that "paxon status" shows, and that the alerts read.
 
 // warnings returns the board of the process.
-func (h *host) warnings() *lasting.Board { return lasting.Of(h.node.Log()) }
+func (h *host) warnings() *lasting.Board { return hidden.Get(h.node).Warnings }
 
 // reviewWarnings sets or ends the warnings that follow from a Status. It runs on the event loop.
 func (h *host) reviewWarnings(s *Status) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/logqueue"
 	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/seasons/catalog"
@@ -29,7 +30,7 @@ func unopened(t *testing.T, c Config) *Node {
 	t.Helper()
 	v, err := catalog.ByName(c.Variant)
 	require.NoError(t, err)
-	n := newNode(c, v, testLogger())
+	n := newNode(c, v, logqueue.Wrap(testLogger()))
 	require.NoError(t, n.attach(v))
 	return n
 }

@@ -42,7 +42,7 @@ func NewLogger(level, format string) (*logrus.Logger, error) {
 }
 
 // logger returns Logger, that of Slog, or its default, behind a queue. The caller drains that at its end.
-func (c Config) logger() (*logrus.Entry, error) {
+func (c Config) logger() (logqueue.Logger, error) {
 	switch {
 	case c.Logger != nil:
 		return logqueue.Wrap(c.Logger), nil
@@ -51,16 +51,16 @@ func (c Config) logger() (*logrus.Entry, error) {
 	}
 	log, err := NewLogger(c.Log, c.LogFormat)
 	if err != nil {
-		return nil, err
+		return logqueue.Logger{}, err
 	}
 	return logqueue.Own(log), nil
 }
 
 // awaitLog waits for the lines of a start. A program may exit at once after a start that has failed.
-func awaitLog(log *logrus.Entry, started bool) {
+func awaitLog(lines *logqueue.Queue, started bool) {
 	if started {
-		logqueue.Of(log).Settle()
+		lines.Settle()
 	} else {
-		logqueue.Of(log).Drain()
+		lines.Drain()
 	}
 }

@@ -14,10 +14,10 @@ import (
 
 // slogger returns a logger whose lines go to a handler of log/slog. Without a level, it takes the least
 // severe one that the handler has enabled now.
-func slogger(to slog.Handler, level string) (*logrus.Entry, error) {
+func slogger(to slog.Handler, level string) (logqueue.Logger, error) {
 	log, err := NewLogger(level, "")
 	if err != nil {
-		return nil, err
+		return logqueue.Logger{}, err
 	}
 	if level == "" {
 		log.SetLevel(logrus.ErrorLevel)
@@ -29,7 +29,7 @@ func slogger(to slog.Handler, level string) (*logrus.Entry, error) {
 	}
 	log.SetOutput(io.Discard)
 	queued := logqueue.Wrap(log)
-	hook := toSlog{to, logqueue.Of(queued)}
+	hook := toSlog{to, queued.Queue}
 	log.SetFormatter(hook)
 	log.AddHook(hook)
 	return queued, nil

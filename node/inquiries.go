@@ -8,7 +8,6 @@ import (
 
 	"paxon/internal/build"
 	"paxon/internal/inquiry"
-	"paxon/internal/lasting"
 	"paxon/internal/text"
 	"paxon/process"
 	"paxon/retransmit"
@@ -29,7 +28,7 @@ type compared struct {
 // openDesk lets the process ask its peers for their status, and answer them. Among liars it does neither,
 // because one process could then speak for all.
 func (r *running) openDesk(k kind, c Config) {
-	desk := inquiry.Of(r.log)
+	desk := r.services.Inquiries
 	all := compared{
 		RetainBytes: c.RetainBytes, AbsentBytes: c.AbsentBytes, Fsync: !c.Storage.Unforced,
 		ReplaceAfter: cmp.Or(c.ReplaceAfter, defaultReplaceAfter), AutoInit: c.AutoInit,
@@ -84,7 +83,7 @@ type summary struct {
 func (r *running) describe(ctx context.Context, k kind, cluster string) (summary, error) {
 	s := summary{
 		Process: r.id, Cluster: cluster, Version: build.Short(), Uptime: time.Since(r.begun).Seconds(),
-		Warnings: lasting.Of(r.log).All(), Profile: r.core.desk.Profile(),
+		Warnings: r.services.Warnings.All(), Profile: r.services.Inquiries.Profile(),
 	}
 	s.Storage.Bytes = r.storage.Stats().Bytes
 	if err := k.summarize(ctx, &s); err != nil {

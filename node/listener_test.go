@@ -10,7 +10,6 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/logqueue"
 	"paxon/node/link"
 	"paxon/process"
 )
@@ -58,7 +57,7 @@ func TestSlogGetsTheLog(t *testing.T) {
 		require.NoError(t, err)
 		log.Info("below the level of the handler")
 		log.WithField("process", "p1").WithError(net.ErrClosed).Warn("seen")
-		logqueue.Of(log).Drain()
+		log.Queue.Drain()
 		var line map[string]string
 		require.NoError(t, json.Unmarshal(out.Bytes(), &line))
 		delete(line, "time")

@@ -10,6 +10,7 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/logqueue"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -39,10 +40,11 @@ func TestPace(t *testing.T) {
 			}
 			return now
 		}
-		running := newRunning(1, log, nil)
+		running := newRunning(1, logqueue.Wrap(log), nil)
 		running.now = clock
 		require.NoError(t, running.openStorage(dir, id, storage.Options{}, seasons.Paxos()))
 		require.NoError(t, running.storage.Close())
+		running.services.Lines.Drain()
 		s := newStore(&manyRecords{rec: rec}, codec, nil, clock)
 		s.pace, s.records = newPace(log, clock), 2*paceRecords
 		s.Stored(1, func(uint64, process.Record) bool { return true })

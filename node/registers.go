@@ -15,6 +15,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/internal/deep"
 	"paxon/internal/inquiry"
+	"paxon/internal/logqueue"
 	"paxon/internal/report"
 	"paxon/node/storage"
 	"paxon/process"
@@ -102,11 +103,11 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	if _, err := config.config().obstacle(); err != nil {
 		return nil, err
 	}
-	log, err := config.logger()
+	log, err := config.config().logger()
 	if err != nil {
 		return nil, err
 	}
-	defer func() { awaitLog(log, opened != nil) }()
+	defer func() { awaitLog(log.Queue, opened != nil) }()
 	if config.Listen == "" {
 		config.Listen = config.Peers[config.Process]
 	}
@@ -139,7 +140,7 @@ func (c RegistersConfig) plan() (p plan, err error) {
 	return p, err
 }
 
-func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
+func newRegisters(config RegistersConfig, log logqueue.Logger) *Registers {
 	r := &Registers{config: config, options: config.options()}
 	r.latest.Store(new(config.initial()))
 	r.running = newRunning(config.Process, log, r.closeParts)

@@ -5,6 +5,8 @@ import (
 	"net"
 	"slices"
 
+	"github.com/sirupsen/logrus"
+
 	"paxon/caspaxos"
 	"paxon/node/link"
 	"paxon/node/secure"
@@ -13,8 +15,6 @@ import (
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/wire"
-
-	"github.com/sirupsen/logrus"
 )
 
 // RegistersConfig describes a process of CASPaxos, and its cluster.
@@ -222,5 +222,3 @@ func (c RegistersConfig) initial() caspaxos.Configuration {
 func (c RegistersConfig) ids() []process.ID { return c.config().ids() }
 
 func (c RegistersConfig) codec() wire.Kind { return c.config().codec() }
-
-func (c RegistersConfig) logger() (*logrus.Entry, error) { return c.config().logger() }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
-	"paxon/internal/lasting"
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/nodetest"
@@ -224,7 +224,7 @@ func TestAnUpgradeDoesNotPartRegistersWithDifferentFiles(t *testing.T) {
 		c.takes(listingPeers(1, 2, 3, 4, 5))
 		c.write()
 		c.settle()
-		require.Contains(t, lasting.Of(c.at[1].Log()).All()["quorums"], "p3 has other founders or quorums")
+		require.Contains(t, hidden.Get(c.at[1]).Warnings.All()["quorums"], "p3 has other founders or quorums")
 
 		// The manual's way to get rid of the wrong file.
 		c.file = firstFile

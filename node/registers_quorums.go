@@ -42,7 +42,7 @@ const otherQuorums = `has other founders or quorums: see "The founders are fixed
 
 // judgeQuorums returns why a peer is refused for its quorums, or nil.
 func (r *Registers) judgeQuorums(p process.ID, i link.Introduction) error {
-	own, board := *r.newest(), lasting.Of(r.log)
+	own, board := *r.newest(), r.services.Warnings
 	board.SetFor(lasting.Quorums, p.String(), "")
 	if i.Quorums == "" || !foundedBy(own, r.id) {
 		return nil

@@ -14,6 +14,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/internal/claims"
+	"paxon/internal/logqueue"
 	"paxon/node/backup"
 	"paxon/node/link"
 	"paxon/node/storage"
@@ -185,7 +186,7 @@ func TestRegistersTellAStallFromTheirEnd(t *testing.T) {
 }
 
 func TestAChangeThatWaitsForRoomEndsWithItsContext(t *testing.T) {
-	r := &Registers{running: newRunning(1, testLogger(), nil), room: semaphore.NewWeighted(0)}
+	r := &Registers{running: newRunning(1, logqueue.Wrap(testLogger()), nil), room: semaphore.NewWeighted(0)}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	require.ErrorIs(t, r.wait(ctx), context.Canceled)

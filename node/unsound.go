@@ -31,7 +31,7 @@ func (r *running) warnIfUnsound(err error) {
 	if errors.Is(err, seasons.ErrUnsound) {
 		const warning = "the variant is unsound: restore a backup as a cluster of another variant"
 		r.log.WithError(err).Warn(warning)
-		lasting.Of(r.log).Set(lasting.Variant, warning+": "+err.Error())
+		r.services.Warnings.Set(lasting.Variant, warning+": "+err.Error())
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/lasting"
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -44,7 +44,7 @@ func TestOnlyAnExistingDirectoryOpensWithAnUnsoundVariant(t *testing.T) {
 		c.Start(1, 2, 3, 4)
 		c.AwaitDelivered(at, 1, 2, 3, 4)
 		require.True(t, warned())
-		require.Contains(t, lasting.Of(c.Node(1).Log()).All()["variant"], "unsound")
+		require.Contains(t, hidden.Get(c.Node(1)).Warnings.All()["variant"], "unsound")
 		fresh.Dir = "new"
 		require.ErrorAs(t, fresh.Check(), new(*seasons.QuorumError))
 
@@ -53,6 +53,6 @@ func TestOnlyAnExistingDirectoryOpensWithAnUnsoundVariant(t *testing.T) {
 		c.Stop(1)
 		c.Start(1)
 		require.False(t, warned())
-		require.Empty(t, lasting.Of(c.Node(1).Log()).All())
+		require.Empty(t, hidden.Get(c.Node(1)).Warnings.All())
 	})
 }

@@ -18,7 +18,7 @@ type Vitals struct {
 func (r *running) Vitals() Vitals {
 	return Vitals{
 		Links: r.links.Stats(), Storage: r.storage.Stats(), Fsyncs: r.storage.Fsyncs(),
-		DroppedLogLines: r.lines.Dropped(),
+		DroppedLogLines: r.services.Lines.Dropped(),
 	}
 }
 

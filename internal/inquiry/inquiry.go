@@ -1,14 +1,11 @@
 package inquiry
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
 	"sync"
 	"time"
-
-	"github.com/sirupsen/logrus"
 
 	"paxon/internal/settings"
 	"paxon/node/secure"
@@ -69,26 +66,9 @@ type call struct {
 	whole   chan struct{} // Closed when no peer is awaited any more.
 }
 
-type deskKey struct{}
-
-func newDesk() *Desk {
+// NewDesk returns a Desk that has no peers until Open.
+func NewDesk() *Desk {
 	return &Desk{settings: map[string]string{}, calls: map[uint64]*call{}, asked: map[process.ID]uint64{}}
-}
-
-// Attach returns a logger with a new Desk. The loggers that derive from it share that Desk.
-func Attach(log *logrus.Entry) *logrus.Entry {
-	parent := cmp.Or(log.Context, context.Background())
-	return log.WithContext(context.WithValue(parent, deskKey{}, newDesk()))
-}
-
-// Of returns the Desk of a logger. A logger without one gets a Desk that has no peers.
-func Of(log logrus.FieldLogger) *Desk {
-	if entry, ok := log.(*logrus.Entry); ok && entry.Context != nil {
-		if d, attached := entry.Context.Value(deskKey{}).(*Desk); attached {
-			return d
-		}
-	}
-	return newDesk()
 }
 
 // Open lets the desk ask and answer.

@@ -23,7 +23,7 @@ func asking(t *testing.T, peers ...Describe) *Desk {
 	desks := map[process.ID]*Desk{}
 	var others []process.ID
 	for i, describe := range append([]Describe{nil}, peers...) {
-		self, d := process.ID(i+1), newDesk()
+		self, d := process.ID(i+1), NewDesk()
 		desks[self] = d
 		if self > 1 {
 			others = append(others, self)
@@ -96,7 +96,7 @@ func TestAllAnswersTogetherAreBounded(t *testing.T) {
 }
 
 func TestADeskThatIsNotOpenNeitherAsksNorAnswers(t *testing.T) {
-	d := newDesk()
+	d := NewDesk()
 	d.Receive(2, Packet{Number: 1})
 	require.Empty(t, d.asked)
 	require.Nil(t, d.Ask(t.Context(), time.Hour))
@@ -122,7 +122,7 @@ func FuzzPacket(f *testing.F) {
 			if err != nil || !is {
 				continue
 			}
-			d := newDesk()
+			d := NewDesk()
 			d.Open(Host{
 				Peers: func() []process.ID { return []process.ID{2} },
 				Send:  func(process.ID, Packet) {}, Go: func(func(context.Context)) {},

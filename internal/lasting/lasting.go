@@ -1,13 +1,9 @@
 package lasting
 
 import (
-	"cmp"
-	"context"
 	"maps"
 	"slices"
 	"sync"
-
-	"github.com/sirupsen/logrus"
 
 	"paxon/internal/text"
 )
@@ -43,24 +39,6 @@ func Kinds() []Kind {
 type Board struct {
 	mu    sync.Mutex
 	texts map[Kind]map[string]string // By subject.
-}
-
-type boardKey struct{}
-
-// Attach returns a logger with a new Board. The loggers that derive from it share that Board.
-func Attach(log *logrus.Entry) *logrus.Entry {
-	parent := cmp.Or(log.Context, context.Background())
-	return log.WithContext(context.WithValue(parent, boardKey{}, &Board{}))
-}
-
-// Of returns the Board of a logger. A logger without one gets a Board that nobody reads.
-func Of(log logrus.FieldLogger) *Board {
-	if entry, ok := log.(*logrus.Entry); ok && entry.Context != nil {
-		if b, attached := entry.Context.Value(boardKey{}).(*Board); attached {
-			return b
-		}
-	}
-	return &Board{}
 }
 
 // Set replaces the warning of a kind. An empty one ends it. The Board keeps only one bounded line of it, so

@@ -1,7 +1,7 @@
 // Package logqueue puts a bounded queue in front of a logger, so that no caller waits for a writer, a hook or
 // a handler.
 //
-//	Implements   Wrap, Own; Queue
+//	Implements   Wrap, Own; Logger, Queue
 //	Uses         any logger of logrus
 //
 // Properties:

@@ -1,8 +1,6 @@
 package logqueue
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"io"
 	"os"
@@ -11,45 +9,39 @@ import (
 	"github.com/sirupsen/logrus"
 )
 
-// key finds the Queue in the context of an entry.
-type key struct{}
+// Logger is a logger, and the queue that its lines pass through.
+type Logger struct {
+	*logrus.Entry
+	Queue *Queue
+}
+
+// With returns a logger with a further field, on the same queue.
+func (l Logger) With(key string, value any) Logger { return Logger{l.WithField(key, value), l.Queue} }
 
 // Wrap returns a logger whose lines reach another one through a queue. The level of that other logger
 // decides what is queued. A logger that has a queue keeps it.
 //
 // The slices and maps in fields are copied. What a pointer in a field leads to must not change afterwards.
-func Wrap(log logrus.FieldLogger) *logrus.Entry {
+func Wrap(log logrus.FieldLogger) Logger {
 	e := log.WithFields(nil)
-	if Of(e) != nil {
-		return e
+	if in, queued := e.Logger.Formatter.(intake); queued {
+		return Logger{e, in.queue}
 	}
 	q := &Queue{to: e.Dup(), front: logrus.New()}
 	q.front.Out, q.front.Formatter, q.front.Level = io.Discard, intake{q}, logrus.TraceLevel
 	q.front.ReportCaller, q.front.ExitFunc = e.Logger.ReportCaller, e.Logger.ExitFunc
 	q.front.AddHook(intake{q})
-	e.Logger, e.Context = q.front, context.WithValue(cmp.Or(e.Context, context.Background()), key{}, q)
-	return e
+	e.Logger = q.front
+	return Logger{e, q}
 }
 
 // Own is Wrap for a logger that nobody else uses. It also counts the lines whose write fails.
-func Own(log *logrus.Logger) *logrus.Entry {
+func Own(log *logrus.Logger) Logger {
 	e := Wrap(log)
 	if !hasMode(log.Out, os.ModeCharDevice) { // Logrus must see a terminal, for its colours.
-		log.SetOutput(checked{log.Out, Of(e)})
+		log.SetOutput(checked{log.Out, e.Queue})
 	}
 	return e
-}
-
-// Of returns the queue of a logger from Wrap, also with further fields. It is nil for any other logger.
-func Of(log logrus.FieldLogger) *Queue {
-	e := log.WithFields(nil)
-	if e.Context == nil {
-		return nil
-	}
-	if q, _ := e.Context.Value(key{}).(*Queue); q != nil && q.front == e.Logger {
-		return q
-	}
-	return nil
 }
 
 // Level returns the least severe level that is logged.

@@ -22,7 +22,7 @@ type writer func() error
 
 func (w writer) Write(p []byte) (int, error) { return len(p), w() }
 
-func queued(w writer) (*logrus.Entry, *test.Hook) {
+func queued(w writer) (Logger, *test.Hook) {
 	to, seen := test.NewNullLogger()
 	to.SetOutput(w)
 	return Own(to), seen
@@ -32,7 +32,7 @@ func TestABlockedLogLosesItsOldestLines(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		flows := make(chan struct{})
 		log, seen := queued(func() error { <-flows; return nil })
-		q, begun := Of(log), time.Now()
+		q, begun := log.Queue, time.Now()
 		log.Info("first")
 		synctest.Wait()
 		for i := range 100 {
@@ -63,7 +63,7 @@ func TestDrainGivesUpOnce(t *testing.T) {
 		begun := time.Now()
 		for range 3 {
 			log.Info("stopping")
-			Of(log).Drain()
+			log.Queue.Drain()
 		}
 		require.Equal(t, drainTime+lastTime, time.Since(begun), "virtual time")
 	})
@@ -76,9 +76,9 @@ func TestASlowLogGetsTheLastLine(t *testing.T) {
 			log.Info("noise")
 		}
 		log.Error("why it ends")
-		Of(log).Drain()
+		log.Queue.Drain()
 		require.Equal(t, "why it ends", seen.LastEntry().Message)
-		require.EqualValues(t, 501+1, len(seen.AllEntries())+int(Of(log).Dropped()), "with the notice")
+		require.EqualValues(t, 501+1, len(seen.AllEntries())+int(log.Queue.Dropped()), "with the notice")
 	})
 }
 
@@ -89,13 +89,13 @@ func TestFailedWritesAreCounted(t *testing.T) {
 		for range 3 {
 			log.Info("lost")
 		}
-		Of(log).Drain()
+		log.Queue.Drain()
 		seen.Reset()
 		open.Store(true)
 		log.Info("written")
-		Of(log).Drain()
+		log.Queue.Drain()
 		require.Len(t, seen.AllEntries(), 2)
-		require.EqualValues(t, 3, Of(log).Dropped())
+		require.EqualValues(t, 3, log.Queue.Dropped())
 		require.EqualValues(t, 3, seen.AllEntries()[0].Data["lines"])
 	})
 }
@@ -104,9 +104,9 @@ func TestLevelsAndFieldsAreThoseOfTheCall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		to, seen := test.NewNullLogger()
 		log := Wrap(to.WithField("program", "mine"))
-		q := Of(log)
-		require.Same(t, q, Of(Wrap(log.WithField("more", 1))))
-		require.Nil(t, Of(to))
+		q := log.Queue
+		require.Same(t, q, Wrap(log.WithField("more", 1)).Queue)
+		require.NotSame(t, q, Wrap(to).Queue)
 
 		log.Debug("hidden")
 		to.SetLevel(logrus.DebugLevel)
@@ -135,9 +135,9 @@ func TestOnlyTheLogSurvivesAClosedPipe(t *testing.T) {
 		require.Eventually(t, func() bool {
 			pipes.mu.Lock()
 			defer pipes.mu.Unlock()
-			Of(log).mu.Lock()
-			defer Of(log).mu.Unlock()
-			return !Of(log).running && pipes.writers == 0
+			log.Queue.mu.Lock()
+			defer log.Queue.mu.Unlock()
+			return !log.Queue.running && pipes.writers == 0
 		}, time.Minute, time.Millisecond)
 		_, _ = os.Stdout.WriteString("alive")
 		_, _ = os.Stderr.WriteString("the end")

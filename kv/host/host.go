@@ -7,9 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/sirupsen/logrus"
-
-	"paxon/internal/inquiry"
+	"paxon/internal/hidden"
 	"paxon/internal/logqueue"
 	"paxon/internal/ports"
 	"paxon/kv"
@@ -38,7 +36,7 @@ type Process struct {
 	server  *redis.Server
 	backups *backups
 	monitor *api.Server // Nil without Config.Metrics.
-	log     logrus.FieldLogger
+	log     logqueue.Logger
 
 	lifetimes   handover.Server
 	stopKeeping func() // See handover.Keep. The engine must still be open.
@@ -72,9 +70,10 @@ func Open(config Config) (_ *Process, err error) {
 		}
 		config.Logger = logqueue.Own(log)
 	}
-	config.Logger = logqueue.Wrap(config.Logger) // The engine shares this queue.
-	p := &Process{log: config.Logger.WithField("process", config.Process.String())}
-	defer logqueue.Of(p.log).Settle()
+	log := logqueue.Wrap(config.Logger)
+	config.Logger = log // The engine shares this queue.
+	p := &Process{log: log.With("process", config.Process.String())}
+	defer p.log.Queue.Settle()
 	serving, err := p.serverOf(config)
 	if err != nil {
 		return nil, err
@@ -82,7 +81,7 @@ func Open(config Config) (_ *Process, err error) {
 	if p.engine, err = p.openEngine(config); err != nil {
 		return nil, err
 	}
-	inquiry.Of(p.engine.monitor.Log()).Compare(config.compared())
+	hidden.Get(p.engine.monitor).Inquiries.Compare(config.compared())
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
 	expiry.UseClocks(func() kv.Clocks { return handover.Clocks(p.engine.peers) })
@@ -151,7 +150,7 @@ func (p *Process) Clients() net.Addr { return p.server.Addr() }
 // Close waits up to two seconds for commands in flight, and stops the process. The error is that of the
 // engine's Close. It is nil for a process that the cluster has removed, whose Err is node.ErrRemoved.
 func (p *Process) Close() error {
-	defer logqueue.Of(p.log).Drain()
+	defer p.log.Queue.Drain()
 	ctx, cancel := context.WithTimeout(context.Background(), drainTime)
 	defer cancel()
 	if p.server.Close(ctx) != nil {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"paxon/internal/hidden"
 	"paxon/internal/inquiry"
 	"paxon/kv/redis"
 )
@@ -33,7 +34,7 @@ func (e engine) statusCommand() redis.Command {
 		if err != nil {
 			return nil, err
 		}
-		desk := inquiry.Of(e.monitor.Log())
+		desk := hidden.Get(e.monitor).Inquiries
 		own, err := desk.Describe(ctx)
 		if err != nil {
 			return nil, err

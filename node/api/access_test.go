@@ -16,7 +16,7 @@ import (
 	logtest "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/logqueue"
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/node/nodetest"
@@ -164,10 +164,10 @@ func TestTheServerLogsThroughTheProcess(t *testing.T) {
 	s := Serve(n, l)
 	require.Contains(t, fetch(t, nil, http.MethodGet, "https://"+l.Addr().String()+healthPath, ""),
 		http.ErrSchemeMismatch.Error())
-	logqueue.Of(n.Log()).Drain()
+	hidden.Get(n).Lines.Drain()
 	require.ErrorContains(t, lines.LastEntry().Data[logrus.ErrorKey].(error), "this server has none")
 	s.http.ErrorLog.Print("http: a line")
-	logqueue.Of(n.Log()).Drain()
+	hidden.Get(n).Lines.Drain()
 	require.Equal(t, "http: a line", lines.LastEntry().Message)
 	require.Equal(t, "p1", lines.LastEntry().Data["process"])
 	require.NoError(t, s.Close(t.Context()))

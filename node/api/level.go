@@ -9,17 +9,13 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/envelope"
-	"paxon/internal/logqueue"
 )
 
 // levelBytes is the longest body that names a log level.
 const levelBytes = 256
 
-// logger returns the queue in front of the logger of the process.
-func (h *handler) logger() *logqueue.Queue { return logqueue.Of(h.monitor.Log()) }
-
 func (h *handler) level(w http.ResponseWriter, _ *http.Request) {
-	answer(w, http.StatusOK, envelope.Level{Level: h.logger().Level().String()})
+	answer(w, http.StatusOK, envelope.Level{Level: h.services.Lines.Level().String()})
 }
 
 func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
@@ -28,8 +24,8 @@ func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	before := h.logger().Level()
-	h.logger().SetLevel(level, func() {
+	before := h.services.Lines.Level()
+	h.services.Lines.SetLevel(level, func() {
 		h.monitor.Log().WithFields(logrus.Fields{
 			"from": before.String(), "to": level.String(), "client": r.RemoteAddr,
 		}).Info("log level changed")

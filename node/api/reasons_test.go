@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/hidden"
 	"paxon/internal/lasting"
 	"paxon/node"
 	"paxon/node/metrics"
@@ -51,7 +52,7 @@ func TestOnlyAClientWithCredentialsSeesReasons(t *testing.T) {
 				require.Contains(t, body, k.advice, path)
 				return body
 			}
-			lasting.Of(n.Log()).Set(lasting.Snapshot, "the value hunter2 is refused")
+			hidden.Get(n).Warnings.Set(lasting.Snapshot, "the value hunter2 is refused")
 			require.Contains(t, shows("/v1/status", http.StatusOK), `"warnings":{"snapshot":"`)
 			_, scrape := read(h, "/metrics", k.token)
 			require.Contains(t, scrape, `paxon_warning{kind="snapshot",process="p1"} 1`)
@@ -72,7 +73,7 @@ func TestAClientCertificateShowsTheTextsOfWarnings(t *testing.T) {
 	require.NoError(t, err)
 	n := openWith(t, func(*node.Config) {})
 	s := ServeMonitor(metrics.OfNode(n), l, Access{TLS: ca.Process("test", 1), PublicReads: true})
-	lasting.Of(n.Log()).Set(lasting.Snapshot, "the value hunter2 is refused")
+	hidden.Get(n).Warnings.Set(lasting.Snapshot, "the value hunter2 is refused")
 	url := "https://" + s.Addr().String() + "/v1/status"
 	known := tlsFor(t, ca.Client())
 	require.Contains(t, fetch(t, known, http.MethodGet, url, ""), "hunter2")

@@ -174,7 +174,7 @@ func (h *handler) ownStatus(ctx context.Context, shown func(error) error) (out s
 		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
 	out.Damaged, out.Warnings = s.Damaged(), s.Warnings()
-	out.Profile = inquiry.Of(h.monitor.Log()).Profile()
+	out.Profile = h.services.Inquiries.Profile()
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
 		out.Ready, out.Problem = false, shown(err).Error()

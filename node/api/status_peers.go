@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"time"
 
-	"paxon/internal/inquiry"
 	"paxon/internal/text"
 	"paxon/process"
 )
@@ -26,7 +25,7 @@ func (h *handler) askPeers(r *http.Request) (map[process.ID]json.RawMessage, err
 	if h.guard.withheld(r) != "" {
 		return nil, nil
 	}
-	return inquiry.Of(h.monitor.Log()).Ask(r.Context(), within), nil
+	return h.services.Inquiries.Ask(r.Context(), within), nil
 }
 
 // describe is the inquiry.Describe of a process with an API.

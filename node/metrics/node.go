@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/node/secure"
 	"paxon/omega"
@@ -12,7 +13,7 @@ import (
 )
 
 // OfNode observes a process of total order broadcast.
-func OfNode(n *node.Node) *Monitor { return newMonitor(broadcaster{n}) }
+func OfNode(n *node.Node) *Monitor { return newMonitor(broadcaster{n}, hidden.Get(n)) }
 
 type broadcaster struct{ *node.Node }
 

@@ -3,13 +3,14 @@ package metrics
 import (
 	"context"
 
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/node/secure"
 	"paxon/process"
 )
 
 // OfRegisters observes a process of CASPaxos.
-func OfRegisters(r *node.Registers) *Monitor { return newMonitor(registers{r}) }
+func OfRegisters(r *node.Registers) *Monitor { return newMonitor(registers{r}, hidden.Get(r)) }
 
 type registers struct{ *node.Registers }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"paxon/internal/hidden"
 	"paxon/node"
 	"paxon/register"
 )
@@ -35,7 +36,7 @@ type Replica struct {
 // OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The
 // process is Ready only while its machine is not blocked or stalled, and needs no image.
 func OfReplica(n *node.Node, state func(ctx context.Context) (Replica, error)) *Monitor {
-	return newMonitor(replica{broadcaster{n}, state})
+	return newMonitor(replica{broadcaster{n}, state}, hidden.Get(n))
 }
 
 type replica struct {

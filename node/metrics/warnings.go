@@ -25,7 +25,7 @@ func (m *Monitor) reviewFiles() (map[string]filesState, error) {
 			text = fmt.Sprintf("it cannot use the files under %s, and would not start with them: %v: "+
 				"correct the files", key, s.Refused)
 		}
-		lasting.Of(m.Log()).SetFor(lasting.Files, key, text)
+		m.warnings.SetFor(lasting.Files, key, text)
 	}
 	return states, nil
 }

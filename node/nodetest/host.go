@@ -3,8 +3,8 @@ package nodetest
 import (
 	"context"
 
-	"github.com/sirupsen/logrus"
-
+	"paxon/internal/hidden"
+	"paxon/internal/services"
 	"paxon/node"
 )
 
@@ -15,7 +15,7 @@ type host interface {
 	AwaitFounding(ctx context.Context) error
 	Fail(why error)
 	Close() error
-	Log() logrus.FieldLogger
+	hidden.Holder[services.Set]
 }
 
 // open starts a process. Registers get those fields of the configuration that they have too.

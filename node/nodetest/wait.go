@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/logqueue"
+	"paxon/internal/hidden"
 	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/process"
@@ -91,7 +91,7 @@ func (c *Cluster) AwaitEnd(id process.ID) error {
 func (c *Cluster) settle() {
 	for _, id := range c.ids {
 		if now := c.members[id].now.Load(); now != nil {
-			logqueue.Of(now.node.Log()).Settle()
+			hidden.Get(now.node).Lines.Settle()
 		}
 	}
 }

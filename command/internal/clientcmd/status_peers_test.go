@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/hidden"
 	"paxon/internal/lasting"
 	"paxon/kv/host"
 	"paxon/node"
@@ -35,7 +36,7 @@ func TestOneProcessShowsTheOwnWordOfEach(t *testing.T) {
 			c.RetainBytes = 1 << 30
 		}
 	}})
-	lasting.Of(c.Node(2).Log()).Set(lasting.Snapshot, "its snapshots fail")
+	hidden.Get(c.Node(2)).Warnings.Set(lasting.Snapshot, "its snapshots fail")
 	o := statusOf(t, "http://"+serve(t, c.Node(1)))
 	v := awaitTable(t, c, o, "leader ready, member ready, member ready: <nil>")
 	require.Equal(t, []process.ID{1}, v.Processes[2].SeenBy)

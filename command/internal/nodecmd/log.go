@@ -14,10 +14,10 @@ import (
 )
 
 // newLog returns the one logger of a process. It never waits, and conclude drains it.
-func newLog(c node.Config, stderr io.Writer) (*logrus.Entry, error) {
+func newLog(c node.Config, stderr io.Writer) (logqueue.Logger, error) {
 	log, err := node.NewLogger(c.Log, c.LogFormat)
 	if err != nil {
-		return nil, err
+		return logqueue.Logger{}, err
 	}
 	log.SetOutput(cli.Unguarded(stderr))
 	return logqueue.Own(log), nil
@@ -45,7 +45,7 @@ func (w warnings) Write(line []byte) (int, error) {
 
 // reload reads the configuration again, and applies its log level. It names the other keys that differ from
 // those that the process has started with.
-func (c *configured) reload(p Process, from node.Source, log *logrus.Entry) {
+func (c *configured) reload(p Process, from node.Source, log logqueue.Logger) {
 	entry := c.entry(log)
 	later, err := p.load(from)
 	var level logrus.Level
@@ -57,7 +57,7 @@ func (c *configured) reload(p Process, from node.Source, log *logrus.Entry) {
 		return
 	}
 	keys := slices.DeleteFunc(c.changed(later), func(key string) bool { return key == "log" })
-	logqueue.Of(log).SetLevel(level, func() {
+	log.Queue.SetLevel(level, func() {
 		if len(keys) > 0 {
 			entry.WithField("keys", strings.Join(keys, ", ")).Warn("changed keys need a restart")
 		}

@@ -46,7 +46,7 @@ type configured struct {
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
 	// run runs the process until ctx ends or the process stops. See node.Config.AwaitInit.
-	run func(ctx context.Context, log *logrus.Entry, awaitInit bool) error
+	run func(ctx context.Context, log logqueue.Logger, awaitInit bool) error
 }
 
 // loaded is a node.Loaded of either kind.
@@ -130,11 +130,11 @@ func run(ctx context.Context, p Process, from node.Source, stderr io.Writer, awa
 }
 
 // entry returns the log with the number of the process, if the configuration has one.
-func (c *configured) entry(log *logrus.Entry) *logrus.Entry {
+func (c *configured) entry(log logqueue.Logger) logqueue.Logger {
 	if c.common.Process == 0 {
 		return log
 	}
-	return log.WithField("process", c.common.Process.String())
+	return log.With("process", c.common.Process.String())
 }
 
 // blame locates a mistake in the configuration. The result is a *cli.UsageError only if no restart can cure
@@ -161,9 +161,8 @@ func refuse(err error, c *configured, from node.Source, stderr io.Writer) error 
 }
 
 // conclude logs why a process has ended, and returns its exit status as an error.
-func conclude(log *logrus.Entry, err error) error {
-	lines := logqueue.Of(log)
-	defer lines.Drain()
+func conclude(log logqueue.Logger, err error) error {
+	defer log.Queue.Drain()
 	if err == nil {
 		return nil
 	}
@@ -175,7 +174,7 @@ func conclude(log *logrus.Entry, err error) error {
 	if _, ok := errors.AsType[*cli.UsageError](err); ok {
 		status = 2
 	}
-	lines.SetLevel(max(lines.Level(), logrus.ErrorLevel), func() {
+	log.Queue.SetLevel(max(log.Queue.Level(), logrus.ErrorLevel), func() {
 		log.WithField("status", status).Error(err)
 	})
 	return &cli.EndedError{Status: status}

@@ -1,0 +1,14 @@
+package services
+
+import (
+	"paxon/internal/inquiry"
+	"paxon/internal/lasting"
+	"paxon/internal/logqueue"
+)
+
+// Set belongs to one start of a process. Each service is safe for concurrent use.
+type Set struct {
+	Lines     *logqueue.Queue // The lines that wait for the log.
+	Warnings  *lasting.Board  // The warnings that still hold.
+	Inquiries *inquiry.Desk   // Asks the peers for their status, and answers them.
+}
