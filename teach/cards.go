@@ -75,12 +75,13 @@ func (r *Run) card(p process.ID) Card {
 	s, w, c := r.session, r.session.World(), r.chart()
 	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Liar: w.Lies(p), Unsynced: s.Unsynced(p)}
 	card.Role, card.Squares = r.subject.Variant.Roles.Name(p), r.squares(p, mostSquares)
-	stored, copies, links := r.stored(p), r.inside(p).copies(), r.inside(p).links()
+	stored, copies, links := r.stored[register.Copy](p), r.inside(p).copies(), r.inside(p).links()
 	if len(copies) == 0 {
 		copies = stored
 	}
 	l, text := r.latestCopy(copies)
-	if promise := r.promise(p); copies[l].Read.Max(copies[l].Written).Less(promise.Round) {
+	promise := r.stored[register.Promise](p)[0]
+	if copies[l].Read.Max(copies[l].Written).Less(promise.Round) {
 		text = c.say(tell.Label(promise.String()))
 	}
 	card.Copy, card.Permits, card.Permitted = text, copies[l].Permitted, len(r.permitted(p)) > 0
@@ -147,27 +148,17 @@ func (r *Run) latestCopy(copies map[register.Instance]register.Copy) (register.I
 	return l, r.chart().say(text)
 }
 
-// stored are the durable copies of a process.
-func (r *Run) stored(p process.ID) map[register.Instance]register.Copy {
-	copies := map[register.Instance]register.Copy{}
+// stored are the durable records of a process that have a type, by their keys. A copy has its instance as
+// the key. A record for all instances, such as a promise of the season multi, has 0.
+func (r *Run) stored[T any](p process.ID) map[register.Instance]T {
+	records := map[register.Instance]T{}
 	durable, _ := r.session.World().Host(p).Store.Entries()
 	for _, e := range durable {
-		if c, is := e.Record.(register.Copy); is {
-			copies[register.Instance(e.Key)] = c
+		if record, is := e.Record.(T); is {
+			records[register.Instance(e.Key)] = record
 		}
 	}
-	return copies
-}
-
-// promise is the durable promise of a process for all instances. It is zero without the season multi.
-func (r *Run) promise(p process.ID) register.Promise {
-	durable, _ := r.session.World().Host(p).Store.Entries()
-	for _, e := range durable {
-		if promise, is := e.Record.(register.Promise); is {
-			return promise
-		}
-	}
-	return register.Promise{}
+	return records
 }
 
 // leader is the process that p elects, 0 for none.

@@ -118,7 +118,7 @@ func meanings() map[string]string {
 
 func (r *Run) copies(p process.ID) Section {
 	s := Section{Title: "Copies", Head: []string{"instance", "in memory", "on disk", "gave permission for"}}
-	memory, stored := r.inside(p).copies(), r.stored(p)
+	memory, stored := r.inside(p).copies(), r.stored[register.Copy](p)
 	both := maps.Clone(stored)
 	maps.Copy(both, memory)
 	for _, l := range slices.Sorted(maps.Keys(both)) {

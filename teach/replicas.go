@@ -27,21 +27,15 @@ func (r *Run) hasTerms() bool {
 }
 
 func (r *Run) replica(p process.ID) (s replica) {
-	host := r.session.World().Host(p)
-	if server := r.inside(p).field("server"); host.Up() && server.IsValid() {
+	if server := r.inside(p).field("server"); r.session.World().Host(p).Up() && server.IsValid() {
 		return replica{
 			State: as[raft.State](server.field("State")), log: as[[]raft.Entry](server.field("log")),
 			commit: as[register.Instance](server.field("commit")),
 			stands: !server.field("votes").IsNil(), leads: !server.field("followers").IsNil(),
 		}
 	}
-	durable, _ := host.Store.Entries()
-	for _, e := range durable {
-		if state, is := e.Record.(raft.State); is {
-			s.State = state
-		}
-	}
-	for stored, term := r.stored(p), s.BaseTerm; ; {
+	s.State = r.stored[raft.State](p)[0]
+	for stored, term := r.stored[register.Copy](p), s.BaseTerm; ; {
 		c, is := stored[s.last()+1]
 		if !is || c.Read.Number != term { // The rest is a suffix that a leader has replaced.
 			return s
