@@ -49,18 +49,25 @@ func (d *Desk) recall(attempts []string) {
 }
 
 // Link is that of a step, from 1. The task follows the last step, and 0 names the story alone.
-func (s Story) Link(step int) Link {
-	link := *usualLink()
+func (s Story) Link(step int) Link { return s.placed(*usualLink(), step) }
+
+// placed puts a link at a step, from 1.
+func (s Story) placed(link Link, step int) Link {
 	link.Story, link.Step = s.Name, step
-	if len(s.Earlier) > 0 && step > 1 {
+	if link.Schedule.Variant != "" || len(s.Earlier) > 0 && step > 1 {
 		link.Of = len(s.Steps) + 1
 	}
 	return link
 }
 
-// stepOf is the step that a link means, from 1.
+// stepOf is the step that a link means, from 1. A teacher may have added or removed steps since.
 func (s Story) stepOf(link Link) int {
-	if link.Of > 0 || link.Step < 1 || len(s.Earlier) == 0 {
+	switch {
+	case link.Step < link.Of:
+		return min(link.Step, len(s.Steps))
+	case link.Of > 0:
+		return len(s.Steps) + 1
+	case link.Step < 1 || len(s.Earlier) == 0:
 		return link.Step
 	}
 	return s.Earlier[min(link.Step, len(s.Earlier))-1]
@@ -114,14 +121,14 @@ func (d *Desk) link(ofRun bool) string {
 	link := *usualLink()
 	switch scene := d.scene(); {
 	case t.atTask():
-		return cmp.Or(d.own(), t.fragment(t.step, link))
+		return cmp.Or(d.own(), Fragment(t.Link(t.step+1)))
 	case d.run.author == bySolution:
 	case scene == nil:
 		link = d.run.Link()
 	case d.run.At() < scene.To:
 		link.At = d.run.At()
 	}
-	return t.fragment(t.step, link)
+	return Fragment(t.placed(link, t.step+1))
 }
 
 // own is the fragment of the task with the student's attempt. It is empty until something has happened in
@@ -130,14 +137,7 @@ func (d *Desk) own() string {
 	if d.attempt == nil || !d.tried() {
 		return ""
 	}
-	return d.story.fragment(len(d.story.scenes), d.attempt.Link())
-}
-
-// fragment is that of a link at a step, from 0.
-func (s Story) fragment(step int, link Link) string {
-	at := s.Link(step + 1)
-	link.Story, link.Step, link.Of = at.Story, at.Step, at.Of
-	return Fragment(link)
+	return Fragment(d.story.placed(d.attempt.Link(), len(d.story.scenes)+1))
 }
 
 // attemptBranch names the run on which a learner begins a task.

@@ -20,8 +20,8 @@ func (l Library) Solves(link Link, s Story) error {
 	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
 		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
 	}
-	if step := s.stepOf(link); link.Story == s.Name && 0 < step && step <= len(s.Steps) {
-		return fmt.Errorf("a link of step %d: expected one of the task, step %d", step, len(s.Steps)+1)
+	if link.Step < link.Of {
+		return fmt.Errorf("a link of step %d: expected one of the task, step %d", link.Step, link.Of)
 	}
 	if err := gradable(max(link.Schedule.Events, link.At)); err != nil {
 		return err
@@ -89,7 +89,7 @@ func (t Task) deadEnd(scenes []Scene, r *Run) string {
 		return fmt.Sprintf("The run has more than %d events.", mostGraded)
 	}
 	for n, goal := range t.Goals {
-		if !isPattern(goal) {
+		if !IsPattern(goal) {
 			continue
 		}
 		why := t.obstacle(r, tokens(strings.TrimPrefix(goal, then)))
@@ -109,7 +109,8 @@ func (t Task) obstacle(r *Run, words []string) string {
 		}
 		words = words[1:]
 	}
-	if len(words) != 2 || words[0] != "decides" || !t.needsAgreement(r) {
+	hasInstances := matches("instance", strings.Join(t.Needs, " ")) // Each may decide another value.
+	if len(words) != 2 || words[0] != "decides" || hasInstances || !t.needsAgreement(r) {
 		return ""
 	}
 	if other := r.decision(); other != "" && other != words[1] {

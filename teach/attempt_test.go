@@ -27,8 +27,13 @@ func shelved(t *testing.T, name string) teach.Story {
 // grade is what the grader says of the address of the screen.
 func (d *desk) grade(s teach.Story) error {
 	d.t.Helper()
-	link, err := teach.ParseLink(d.do("link", "").Link)
-	require.NoError(d.t, err)
+	return gradeOf(d.t, d.do("link", "").Link, s)
+}
+
+func gradeOf(t *testing.T, fragment string, s teach.Story) error {
+	t.Helper()
+	link, err := teach.ParseLink(fragment)
+	require.NoError(t, err)
 	return teach.Library{}.Solves(link, s)
 }
 

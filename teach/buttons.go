@@ -39,17 +39,16 @@ func buttonFor(words []string) string {
 	case "hold", "double", "move":
 		return "events"
 	}
-	if has("crashes", "recovers", "fails", "returns") && !has("keeping") {
-		return ""
-	}
 	isProcess := func(w string) bool { return w[0] == 'p' && read(new(process.ID), w) == nil }
-	if n := slices.IndexFunc(words, isProcess); n >= 0 {
-		p := words[n]
-		for n := range words {
-			if words[n] == p {
-				words[n] = "?"
-			}
-		}
+	switch last := len(words) - 1; {
+	case words[0] == "disk", last == 1 && has("crashes", "recovers"):
+		return ""
+	case last == 2 && words[1] == "elects" && words[2] == words[0]:
+		return "? elects ?"
+	case isProcess(words[0]):
+		words[0] = "?"
+	case isProcess(words[last]): // A word in between may be a value.
+		words[last] = "?"
 	}
 	return strings.Join(words, " ")
 }

@@ -73,31 +73,17 @@ func (r *Run) latest(pattern string, since int) int {
 	return 0
 }
 
-// scope narrows the events that reach a goal. The zero scope is that of other conditions, and has all events.
-type scope struct {
-	goals   string   // All those of the task.
-	strange []string // As Task.strangeValues.
-}
-
-// covers says whether the instance of a clause counts. A decision, and any event at a level where the student
-// chooses the instance, counts only in the first instance and in those that a goal names.
-func (s scope) covers(clause string, level sim.Level) bool {
-	_, rest, isLater := strings.Cut(clause, " in L")
-	number, _, _ := strings.Cut(rest, " ")
-	isBound := level == sim.LevelRegister || level == sim.LevelConsensus || matches("decides", clause)
-	return s.goals == "" || !isLater || !isBound || matches("L"+number, s.goals)
-}
-
 // earliest finds the first event after since, up to the present one, that meets the pattern of a condition.
-// It is 0 if none does.
-func (r *Run) earliest(pattern string, since int, only scope) (event int, clause string) {
-	veil := func(text string) string { return r.veiled(text, pattern, only.strange) }
+// It is 0 if none does. A strange value meets no word of the pattern, and a strange instance does not count.
+func (r *Run) earliest(pattern string, since int, strange choices) (event int, clause string) {
+	veil := func(text string) string { return r.veiled(text, pattern, strange.values) }
 	for event := since + 1; event <= r.At(); event++ {
 		if !r.shows(event, pattern) {
 			continue
 		}
 		for n, clause := range r.clauses(event, veil) {
-			if matches(pattern, withoutRival(pattern, clause)) && only.covers(clause, r.setting.Level) {
+			isOut := slices.ContainsFunc(strange.instances, func(l string) bool { return matches(l, clause) })
+			if !isOut && matches(pattern, withoutRival(pattern, clause)) {
 				return event, r.Clauses(event)[n]
 			}
 		}
@@ -157,13 +143,13 @@ func (r *Run) check(condition string, since int) error {
 			return fmt.Errorf("%s has not fallen", rest)
 		}
 	case "never":
-		if event, _ := r.earliest(rest, since, scope{}); event > 0 {
+		if event, _ := r.earliest(rest, since, choices{}); event > 0 {
 			return fmt.Errorf("%q has happened in event %d", rest, event)
 		}
 	case "within":
 		return r.within(rest, since)
 	default:
-		if event, _ := r.earliest(condition, since, scope{}); event == 0 {
+		if event, _ := r.earliest(condition, since, choices{}); event == 0 {
 			return fmt.Errorf("%q has not happened", condition)
 		}
 	}

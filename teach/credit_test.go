@@ -111,9 +111,38 @@ func TestHonestLinksKeepTheirPoints(t *testing.T) {
 	for _, place := range []string{
 		"", "story=a&", "story=a&step=2&", "story=a&step=3&of=3&", "story=a&step=99&", "story=b&step=1&",
 	} {
-		link, err := teach.ParseLink(place + run)
-		require.NoError(t, err)
-		assert.NoError(t, teach.Library{}.Solves(link, s), place)
+		assert.NoError(t, gradeOf(t, place+run, s), place)
+	}
+}
+
+func TestALinkOutlivesAChangeOfTheSteps(t *testing.T) {
+	s := homework().Stories[0]
+	d := atTask(t, s)
+	d.orders("p2 crashes", "...")
+	ofTask, run := d.do("link", "").Link, d.ask(teach.Request{Op: "link", Number: 1}).Link
+	d.do("visit", "story=a&step=2&"+run)
+	ofStep := d.do("link", "").Link
+	for _, steps := range [][]teach.Step{append(slices.Clone(s.Steps), teach.Step{}), s.Steps[:1]} {
+		s.Steps = steps
+		for fragment, solves := range map[string]bool{ofTask: true, ofStep: false} {
+			d := load(t, fragment, teach.Content{Stories: []teach.Story{s}})
+			assert.Equal(t, solves, d.Story.Earned, "%d steps: %s", len(steps), fragment)
+			assert.Equal(t, solves, gradeOf(t, fragment, s) == nil, "%d steps: %s", len(steps), fragment)
+		}
+		assert.NoError(t, gradeOf(t, "story=a&step=3&"+run, s), "as the last release wrote it")
+	}
+}
+
+func TestAGoalMayNameAValueThatNothingElseHas(t *testing.T) {
+	s := teach.Story{
+		Name:  "fruit",
+		Steps: []teach.Step{{Orders: []string{"open crash-stop consensus"}}},
+		Task:  teach.Task{Goals: []string{"p1 decides pear"}},
+	}
+	for value, solves := range map[string]bool{"pear": true, `"pear,"`: false, `"ripe pear"`: false} {
+		d := atTask(t, s)
+		d.orders("p1 proposes "+value, "...")
+		assert.Equal(t, solves, d.grade(s) == nil, value)
 	}
 }
 

@@ -87,6 +87,8 @@ func (d *Desk) handle(q Request) (reply Reply) {
 		reply.View = d.view()
 	case d.run == nil:
 		err = fmt.Errorf("the request %.20q: expected load first", q.Op)
+	case (q.Op == "solve" || q.Op == "again") && !d.story.atTask():
+		reply.View, err = d.view(), errors.New("there is no task: go to the end of a story")
 	case q.Op == "link":
 		reply.Link = d.link(q.Number == 1)
 	case q.Op == "explain":
@@ -125,7 +127,7 @@ func (d *Desk) change(q Request) (err error) {
 	case "solve":
 		return d.solve()
 	case "again":
-		return d.again()
+		d.again()
 	case "replay":
 		return d.replay()
 	case "branch":
@@ -284,9 +286,6 @@ func (r *Run) endsCall() bool {
 }
 
 func (d *Desk) solve() error {
-	if !d.story.atTask() {
-		return errors.New("there is no task: go to the end of a story")
-	}
 	r, err := d.story.Task.solved(d.story.scenes)
 	if err == nil {
 		d.show(r)

@@ -1,12 +1,12 @@
 package teach
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 	"unicode"
 
+	"paxon/sim"
 	"paxon/teach/scene"
 )
 
@@ -39,7 +39,7 @@ func (t Task) goals(scenes []Scene, r *Run) (all []scene.Goal) {
 // "then PATTERN" counts only the events after those that the goals above it ask for.
 func (t Task) checkGoal(n int, scenes []Scene, r *Run) error {
 	switch pattern, ordered := strings.CutPrefix(t.Goals[n], then); {
-	case !isPattern(t.Goals[n]):
+	case !IsPattern(t.Goals[n]):
 		return r.check(t.Goals[n], scenes[t.From].To)
 	case ordered && !t.reaches(t.Goals[:n+1], scenes, r):
 		return fmt.Errorf("%q has not happened after the goals above it", pattern)
@@ -55,9 +55,9 @@ const then = "then "
 // reaches says whether a run has shown the events of some goals, in the order that they demand.
 func (t Task) reaches(goals []string, scenes []Scene, r *Run) bool {
 	since, reached := scenes[t.From].To, 0
-	only := scope{goals: strings.Join(t.Goals, " "), strange: t.strangeValues(scenes, r)}
+	strange := t.strangeIn(scenes, r)
 	for _, goal := range goals {
-		if !isPattern(goal) {
+		if !IsPattern(goal) {
 			continue
 		}
 		after := since
@@ -65,7 +65,7 @@ func (t Task) reaches(goals []string, scenes []Scene, r *Run) bool {
 		if ordered {
 			after = max(since, reached)
 		}
-		event, _ := r.earliest(pattern, after, only)
+		event, _ := r.earliest(pattern, after, strange)
 		if event == 0 {
 			return false
 		}
@@ -74,29 +74,56 @@ func (t Task) reaches(goals []string, scenes []Scene, r *Run) bool {
 	return true
 }
 
-// strangeValues lists the values of a run that no goal can mean, whatever words they have. A goal can mean a
-// single letter, and a value of the story or of its solution.
-func (t Task) strangeValues(scenes []Scene, r *Run) []string {
-	known := scenes[t.From].Run.payloads()
-	for _, button := range slices.Concat(t.Needs, ButtonsFor(t.Solution)) {
-		i, _ := r.parse(strings.ReplaceAll(" "+button+" ", " ? ", " p1 ")) // Some buttons are no orders.
-		known = append(known, i.Payload)
+// choices are what the interventions of a run have brought into it.
+type choices struct {
+	values    []string
+	instances []string // Those above the first, such as L2. At the level all, no intervention chooses one.
+}
+
+func choicesIn(interventions []sim.Intervention) (c choices) {
+	for _, i := range interventions {
+		c.values = append(append(c.values, i.Payload), i.More...)
+		if i.Instance > 1 {
+			c.instances = append(c.instances, fmt.Sprintf("L%d", i.Instance))
+		}
 	}
-	return slices.DeleteFunc(r.payloads(), func(value string) bool {
-		return len(value) == 1 && unicode.IsLetter(rune(value[0])) || slices.Contains(known, value)
+	return c
+}
+
+// strangeIn lists the choices in a run that no goal can mean. A goal can mean a single letter, and whatever
+// the story, its solution or one of the goals has.
+func (t Task) strangeIn(scenes []Scene, r *Run) choices {
+	authored := scenes[t.From].Run.session.Schedule().Interventions
+	for _, order := range slices.Concat(t.Needs, t.Solution) { // The page for students has only Needs.
+		i, _ := r.parse(strings.ReplaceAll(" "+order+" ", " ? ", " p1 ")) // Some are no interventions.
+		authored = append(authored, i)
+	}
+	known, c := choicesIn(authored), choicesIn(r.session.Schedule().Interventions)
+	c.values = slices.DeleteFunc(c.values, func(value string) bool {
+		isLetter := len(value) == 1 && unicode.IsLetter(rune(value[0]))
+		return isLetter || slices.Contains(known.values, value) || t.names(value)
+	})
+	c.instances = slices.DeleteFunc(c.instances, func(instance string) bool {
+		return slices.Contains(known.instances, instance) || matches(instance, strings.Join(t.Goals, " "))
+	})
+	return c
+}
+
+// names says whether a goal has a word after a verb that takes a value, as in "p1 decides apple". An instance
+// and "no-op" may stand there too, but are the page's own words.
+func (t Task) names(value string) bool {
+	verbs := []string{"proposes", "writes", "broadcasts", "decides", "delivers", "answers"}
+	number, hasL := strings.CutPrefix(value, "L")
+	isOwn := value == "no-op" || hasL && read(new(int), number) == nil
+	return !isOwn && slices.ContainsFunc(t.Goals, func(goal string) bool {
+		words := strings.Fields(goal)
+		verb := slices.IndexFunc(words, func(word string) bool { return slices.Contains(verbs, word) })
+		return verb >= 0 && slices.Contains(words[verb+1:], value)
 	})
 }
 
-// payloads lists the values of all interventions.
-func (r *Run) payloads() (all []string) {
-	for _, i := range r.session.Schedule().Interventions {
-		all = append(append(all, i.Payload), i.More...)
-	}
-	return all
-}
-
-// isPattern says whether a condition asks for an event.
-func isPattern(condition string) bool {
+// IsPattern says whether a condition asks for an event, with "then" or without.
+func IsPattern(condition string) bool {
 	verb, _, _ := strings.Cut(strings.TrimSpace(condition), " ")
 	return !forbids(condition) && verb != "settled" && verb != "falls"
 }
@@ -115,19 +142,15 @@ func (r *Run) spoiler(condition string, since int, broken error) (event int, why
 		short, _ := Promise(p.Property)
 		return p.Event, fmt.Sprintf("“%s” has fallen: %s", short, r.sentence(p.Event))
 	case "never":
-		event, clause := r.earliest(pattern, since, scope{})
+		event, clause := r.earliest(pattern, since, choices{})
 		return event, r.plainly("Spoiled: " + clause + ".")
 	}
 	return 0, "Spoiled by " + broken.Error() + "."
 }
 
 // again begins a new attempt at the task, in place of the last one.
-func (d *Desk) again() error {
-	if !d.story.atTask() {
-		return errors.New("there is no task: go to the end of a story")
-	}
+func (d *Desk) again() {
 	isOver := func(r *Run) bool { return r == d.attempt || r.author == bySolution }
 	d.branches = slices.DeleteFunc(d.branches, isOver)
 	d.turnTo(d.story.step)
-	return nil
 }

@@ -28,8 +28,8 @@ type Link struct {
 	// has no variant. Story is empty outside of a story.
 	Story string
 	Step  int
-	// Of is the number of steps, with the task, of a story that has Earlier: story=fast-flow&step=4&of=8.
-	// Without it, Step is counted as earlier releases did.
+	// Of is the number of steps, with the task: story=fast-flow&step=4&of=8. A link with a run has it, and so
+	// says whether that run is from the task. Without it, Step is counted as in Story.Earlier.
 	Of int
 	// Cut says that the end of the text was missing. Fragment ignores it.
 	Cut bool

@@ -141,18 +141,12 @@ func (e entry) checkOrder(goal string, above []string) error {
 	switch {
 	case word != "then":
 		return nil
-	case rest == "" || !asksForEvent(rest):
+	case rest == "" || !teach.IsPattern(strings.ToLower(rest)):
 		return atLine(e.line, "%.40q: expected a pattern after then, as in then p1 decides X", goal)
-	case !slices.ContainsFunc(above, asksForEvent):
+	case !slices.ContainsFunc(above, teach.IsPattern):
 		return atLine(e.line, "%.40q follows no event: expected a goal with a pattern above it", goal)
 	}
 	return nil
-}
-
-// asksForEvent says whether a condition is a pattern, with "then" or without.
-func asksForEvent(text string) bool {
-	word, _ := firstWord(text)
-	return !slices.Contains([]string{"safe", "settled", "falls", "never", "within"}, word)
 }
 
 // order is the entry as package teach takes it, with the verb in lower case.
@@ -170,7 +164,7 @@ func (e entry) order() string {
 // condition puts a keyword into lower case. A pattern keeps its case, because x and X are different values.
 func condition(text string) string {
 	word, rest := firstWord(text)
-	if word != "then" && asksForEvent(text) {
+	if word != "then" && teach.IsPattern(word) {
 		return text
 	}
 	return strings.TrimSpace(word + " " + rest)
