@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/page"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -118,17 +120,21 @@ const luckyWorker = `self.Worker = class {
 	terminate() {}
 }`
 
+// leftAt stores a link as the student's place in Summer. The last release has kept an attempt only so.
+const leftAt = `localStorage["paxon.story.summer.place"] ??= %q`
+
 // TestNoWalkWithoutAMoveEarnsOrLosesAnything takes random walks over the controls of a task. Before them,
 // the student has done nothing, half of the task, or all of it.
 func TestNoWalkWithoutAMoveEarnsOrLosesAnything(t *testing.T) {
 	story, _ := summer(t)
 	_, shown := summer(t, story.Task.Solution...)
-	befores := [][]string{nil, halfDone, append(slices.Clone(halfDone), "p2 proposes Y", "until p2 decides")}
+	befores := [][]string{nil, halfDone, slices.Concat(halfDone, finish)}
 	for seed := range sweep.Size(len(befores), 10*len(befores)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			before := befores[seed%len(befores)]
 			_, own := summer(t, before...)
-			p := openWith(t, laptop, site+"#"+summerTask+"&"+own, fmt.Sprintf(luckyWorker, shown))
+			link := summerTask + "&" + own
+			p := openWith(t, laptop, site+"#"+link, fmt.Sprintf(luckyWorker+";"+leftAt, shown, link))
 			p.presses("Every event", "◀ back", "next")
 			isSolved := len(before) > len(halfDone)
 			random := rand.New(rand.NewPCG(uint64(seed), 0))
@@ -181,6 +187,81 @@ func TestAnAttemptSurvivesRereading(t *testing.T) {
 	p.follows("story=summer&step=5")
 	p.tap("Continue")
 	require.NotContains(t, p.address(), "do=")
+}
+
+// finish is the rest of the solution that halfDone begins.
+var finish = []string{"p2 proposes Y", "until p2 decides"}
+
+// pastes opens a fragment in the sheet Link.
+func (p *tab) pastes(fragment string) {
+	p.t.Helper()
+	p.tap("Link")
+	eval[string](p, fmt.Sprintf(`document.querySelector("dialog input").value = %q`, fragment))
+	p.tap("Open")
+}
+
+// TestAnOpenedLinkIsNotStored is a teacher who looks at Ada's solution, and then at Bob's link, which has
+// no run.
+func TestAnOpenedLinkIsNotStored(t *testing.T) {
+	_, ada := summer(t, slices.Concat(halfDone, finish)...)
+	p := open(t, laptop, site+"#map")
+	for name, opens := range map[string]func(string){"followed": p.follows, "pasted": p.pastes} {
+		p.follows("run=paxos&level=consensus")
+		opens(summerTask + "&" + ada)
+		p.presses("◀ back", "next", "Previous sentence", "Continue")
+		p.address()
+		p.refresh()
+		require.Equal(t, "✓ Solved.", p.text(".solved"), name)
+		assert.NotRegexp(t, `do=|paxon\.done`, eval[string](p, "JSON.stringify(localStorage)"), name)
+		opens(summerTask)
+		assert.NotContains(t, p.address(), "do=", name)
+		assert.Empty(t, p.text(".solved"), name)
+	}
+
+	_, begun := summer(t, halfDone...)
+	p.follows(summerTask + "&" + begun)
+	p.tap("Propose Y", "Let p2 propose")
+	for p.text(".solved") == "" {
+		p.presses("Run until")
+	}
+	require.Equal(t, "summer", eval[string](p, `localStorage["paxon.done"]`), "a move makes it one's own")
+	p.address()
+	p.pastes(summerTask)
+	assert.Empty(t, p.text(".solved"), "the teacher's own solution is not Bob's")
+	p.tap("Your solution")
+	assert.Equal(t, "✓ Solved.", p.text(".solved"))
+}
+
+func TestEachTabKeepsItsAttempt(t *testing.T) {
+	first := open(t, laptop, site+"#"+summerTask)
+	first.tap("[data-node=p1]", "[data-node=p2]")
+	older := movesIn(first.address())
+	second := first.sibling(site + "#" + summerTask)
+	require.Equal(t, older, movesIn(second.address()))
+	second.tap("Propose Y", "Let p2 propose")
+	newer := movesIn(second.address())
+	require.NotEqual(t, older, newer)
+	second.tap("Previous sentence")
+	second.address()
+
+	call(first, page.BringToFront, cdp.Empty{})
+	first.tap("◀ back", "next", "Previous sentence", "Continue")
+	first.address()
+	third := first.sibling(site + "#map")
+	third.tap("Resume the story")
+	third.appears(".story h2")
+	assert.Equal(t, newer, movesIn(third.address()), "the first tab has only looked")
+
+	third.tap("[data-node=p3]")
+	call(second, page.BringToFront, cdp.Empty{})
+	second.refresh()
+	second.tap("Continue")
+	assert.Equal(t, newer, movesIn(second.address()), "after a reload")
+
+	call(first, page.BringToFront, cdp.Empty{})
+	first.follows("story=summer&step=5")
+	first.tap("Continue")
+	assert.Equal(t, older, movesIn(first.address()), "after a link")
 }
 
 // answersRightly answers the question of a chapter, and goes on.

@@ -2,12 +2,13 @@
 
 import { useLayoutEffect, useState } from "preact/hooks";
 import { embedded, inLecture } from "./address";
+import { own, solutionOf } from "./attempts";
 import { enter } from "./doors";
 import { served } from "./engine";
 import { FreePlay } from "./free";
 import { LabTask, lab } from "./labs";
 import { Need } from "./needs";
-import { solutionOf, storyProgress } from "./place";
+import { storyProgress } from "./place";
 import { notes } from "./settings";
 import { Goals, Words } from "./stage";
 import {
@@ -65,7 +66,7 @@ function Task({ story }: { story: Telling }) {
   useFocusAfter(taken, story.solving);
   const { goals, hints = [], solved, earned, lost, solving, solvable, how, borrowed, attempt } = story;
   const spoiled = goals?.some((goal) => goal.state === "spoiled");
-  const own = solutionOf(story.name);
+  const solution = solutionOf(story.name);
   // Beside a run that is not the student's, Again would discard the attempt unseen.
   const [caption, op] = borrowed && attempt ? ["Your attempt", "turn"] : ["Again", "again"];
   return (
@@ -93,7 +94,9 @@ function Task({ story }: { story: Telling }) {
             {taken ? "Another hint" : "Hint"}
           </Button>
         )}
-        {own && !earned && <Button onClick={() => leave({ op: "visit", text: own })}>Your solution</Button>}
+        {solution && !earned && (
+          <Button onClick={() => leave({ op: "visit", text: solution })}>Your solution</Button>
+        )}
         {solvable && !solving && (
           <Button class="quiet" onClick={() => send({ op: "solve" })}>
             Show a solution
@@ -111,7 +114,7 @@ function Beyond({ story }: { story: Telling }) {
   const finished = story.solved || !story.goals;
   const go = (event: MouseEvent) => {
     if (event.detail > 1) return;
-    if (story.earned || !story.goals) storyProgress.close(story.name);
+    if ((story.earned && own) || !story.goals) storyProgress.close(story.name);
     if (around) turn(1);
     else if (next) tell(next);
     else enter("playground");

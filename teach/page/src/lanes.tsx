@@ -1,33 +1,15 @@
 // The space-time diagram, and the gestures on it.
 
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { explain } from "./coming";
 import { Line, type Scale, Stretch, Turn } from "./shapes";
+import { useSize } from "./stage/size";
 import { order, recorded, seek, selected, send, view } from "./state";
 import type { Arrow, Picture } from "./types";
 import { drag, Kept } from "./widgets";
 
 /** The distance of two columns, and the size of a message's badge, in em. */
 const [columnWidth, badge] = [2.75, 1.5];
-
-/** Measures an element. The style sheet says by --drop how far a lane lies below the middle of its card. */
-function useBox() {
-  const ref = useRef<HTMLDivElement>(null);
-  const [box, setBox] = useState({ width: 0, height: 0, em: 16, drop: 0 });
-  useLayoutEffect(() => {
-    const element = ref.current as HTMLDivElement;
-    const measure = () => {
-      const style = getComputedStyle(element);
-      const [em, drop] = [Number.parseFloat(style.fontSize), Number(style.getPropertyValue("--drop"))];
-      setBox({ width: element.clientWidth, height: element.clientHeight, em, drop });
-    };
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    measure();
-    return () => observer.disconnect();
-  }, []);
-  return { ref, ...box };
-}
 
 /** Gives the messages in flight their places right of now. Each lane shows a few. */
 function inFlight(picture: Picture, most: number): Arrow[] {
@@ -64,7 +46,7 @@ function tap(target: Element) {
 
 /** A still picture takes no gestures, and names its lanes itself. */
 export function Lanes({ picture, still }: { picture: Picture; still?: boolean }) {
-  const { ref, width, height, em, drop } = useBox();
+  const { ref, width, height, em, drop } = useSize<HTMLDivElement>();
   const [scissors, setScissors] = useState("");
   const dragged = useRef(false);
   const gripped = useRef(false); // A finger is on a lane. Elsewhere it scrolls the page.

@@ -65,14 +65,6 @@ function progress(kind: string, ticksKey: string) {
 export const chapterProgress = progress("chapter", "chapters");
 export const storyProgress = progress("story", "done");
 
-/** The fragment of the student's solution of a story's task. It is empty if there is none. */
-export const solutionOf = (story: string) => stored(`story.${story}.solution`);
-export const keepSolution = (story: string, fragment: string) => store(`story.${story}.solution`, fragment);
-
-/** The fragment of the attempt that the student has worked on last. It is empty if there is none. */
-export const attemptAt = (story: string) => stored(`story.${story}.attempt`);
-export const keepAttempt = (story: string, fragment: string) => store(`story.${story}.attempt`, fragment);
-
 /** The fragment that resumes a story, or begins it. */
 export const resuming = (story: string) => storyProgress.placeIn(story) || beginning(story);
 export const beginning = (story: string) => `story=${encodeURIComponent(story)}`;

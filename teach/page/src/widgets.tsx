@@ -106,12 +106,13 @@ export function show(title: string, body: VNode) {
   sheet.value = { title, body };
 }
 
+export function closeSheet() {
+  sheet.value = null;
+}
+
 /** The one dialog of the page. */
 export function Sheet({ title, body }: { title: string; body: VNode }) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const close = () => {
-    sheet.value = null;
-  };
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
@@ -124,13 +125,13 @@ export function Sheet({ title, body }: { title: string; body: VNode }) {
     <dialog
       ref={dialog}
       aria-labelledby="sheet-title"
-      onCancel={close}
-      onPointerDown={(event) => event.target === dialog.current && close()}
+      onCancel={closeSheet}
+      onPointerDown={(event) => event.target === dialog.current && closeSheet()}
     >
       <div>
         <div class="row">
           <h2 id="sheet-title">{title}</h2>
-          <Button aria-label="Close" onClick={close}>
+          <Button aria-label="Close" onClick={closeSheet}>
             ✕
           </Button>
         </div>

@@ -3,15 +3,11 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { Algorithm, Table, Words } from "../stage";
-import { sheet } from "../state";
-import { Button, show } from "../widgets";
+import { Button, closeSheet, show } from "../widgets";
 import { address, type Chapter, chapters, done, type Frame, resuming } from "./course";
 
 /** A link to each chapter. That of the current one begins it again. */
 export function Contents({ caption, current }: { caption: (chapter: Chapter) => string; current?: Chapter }) {
-  const close = () => {
-    sheet.value = null;
-  };
   return (
     <ol class="contents">
       {chapters.map((c, n) => (
@@ -19,7 +15,7 @@ export function Contents({ caption, current }: { caption: (chapter: Chapter) => 
           <a
             href={c === current ? address(c.name) : resuming(c.name)}
             aria-current={c === current ? "step" : undefined}
-            onClick={close}
+            onClick={closeSheet}
           >
             <span class={done(c) ? "count done" : "count"}>{n + 1}</span>
             <span>{caption(c)}</span>
