@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -80,9 +79,9 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 		return n.backupPart(ctx, w, h, o.From)
 	}
 	var needed atomic.Uint64
-	defer n.inbox.post(func() { n.loop.retention.pins().remove(&needed) })
+	defer n.inbox.Post(func() { n.loop.retention.Unpin(&needed) })
 	_, err := ask(ctx, n.running, func() bool {
-		n.loop.retention.pins().add(&needed)
+		n.loop.retention.Pin(&needed)
 		return true
 	})
 	if err != nil {
@@ -168,43 +167,4 @@ func (n *Node) copyHistory(to *backup.Writer, h backup.Header, needed *atomic.Ui
 		}
 	}
 	return nil
-}
-
-// pinned is a truncator that keeps the instances that backups still need. It belongs to the event loop.
-type pinned struct {
-	truncator
-	needed []*atomic.Uint64
-}
-
-// pins returns the truncator of the retention, which gets pins with the first backup.
-func (r *retention) pins() *pinned {
-	p, ok := r.history.(*pinned)
-	if !ok {
-		p = &pinned{truncator: r.history}
-		r.history = p
-	}
-	return p
-}
-
-func (p *pinned) add(needed *atomic.Uint64) { p.needed = append(p.needed, needed) }
-
-func (p *pinned) remove(needed *atomic.Uint64) {
-	p.needed = slices.DeleteFunc(p.needed, func(n *atomic.Uint64) bool { return n == needed })
-}
-
-func (p *pinned) limit(below register.Instance) register.Instance {
-	for _, needed := range p.needed {
-		below = min(below, register.Instance(needed.Load()))
-	}
-	return below
-}
-
-// Truncate implements truncator.
-func (p *pinned) Truncate(below register.Instance) register.Instance {
-	return p.truncator.Truncate(p.limit(below))
-}
-
-// Drop implements truncator.
-func (p *pinned) Drop(below register.Instance) register.Instance {
-	return p.truncator.Drop(p.limit(below))
 }

@@ -19,9 +19,9 @@ import (
 // enlisted begins a Broadcast, and returns once its message waits in the inbox. The loop must be held.
 func enlisted(ctx context.Context, n *Node, payload string) <-chan error {
 	waiting := func() (count int) {
-		n.inbox.mu.Lock()
-		defer n.inbox.mu.Unlock()
-		for _, s := range n.inbox.mail.submissions {
+		n.inbox.Enter(true)
+		defer n.inbox.Leave()
+		for _, s := range n.inbox.Requests() {
 			count += s.(*submission).left
 		}
 		return count

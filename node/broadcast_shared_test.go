@@ -159,10 +159,10 @@ func TestShortPayloadsHoldLittleMemory(t *testing.T) {
 			require.NoError(t, n.Submit(c.ctx, named, func(tob.Outcome) {}))
 			require.NoError(t, n.Submit(c.ctx, tob.Broadcast{Payload: []byte("c")}, func(tob.Outcome) {}))
 		}
-		n.inbox.mu.Lock()
-		defer n.inbox.mu.Unlock()
-		require.Len(t, n.inbox.mail.submissions, 8)
-		for _, waiting := range n.inbox.mail.submissions {
+		n.inbox.Enter(true)
+		defer n.inbox.Leave()
+		require.Len(t, n.inbox.Requests(), 8)
+		for _, waiting := range n.inbox.Requests() {
 			s, is := waiting.(*submission)
 			require.True(t, is)
 			require.Less(t, cap(*s.copies), 4*frameBytes)

@@ -4,10 +4,14 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/budget"
 	"paxon/internal/claims"
 	"paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/node/internal/digest"
+	"paxon/node/internal/loop"
+	"paxon/node/internal/order"
+	"paxon/node/internal/retention"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -18,7 +22,8 @@ import (
 
 // broadcasts hosts the parts of total order broadcast on the event loop. Its fields belong to the loop.
 type broadcasts struct {
-	*loop
+	*loop.Loop
+	marks *marks
 
 	parts *seasons.Process
 	grown *wait.Event
@@ -32,14 +37,14 @@ type broadcasts struct {
 	done      int64 // The room of the broadcasts that have ended in this iteration.
 	delivered bool  // This iteration has delivered something.
 	heard     map[process.ID]heartbeat
-	retention retention
+	retention *retention.Retention
 	behind    behind
 	rests     rests
 	gaps      gaps
 	claims    *claims.Claims
 	progress  progress
 	malformed malformed
-	order     *order
+	order     *order.Checker
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
 	batches   func(in register.Instance, batch tob.Scanner) // Config.DeliverBatch, perhaps nil.
 	pools     *pools
@@ -55,16 +60,16 @@ type heartbeat struct {
 	arriving time.Time
 }
 
-func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
-	if l.network.shuns(from) {
+func (l *broadcasts) Receive(from process.ID, p retransmit.Packet) {
+	if l.Network.Ignores(from) {
 		return
 	}
 	switch m := p.Body.(type) {
 	case digest.Report:
-		l.order.hear(from, m)
+		l.order.Hear(from, m)
 		return
 	case digest.Configured:
-		l.order.hearConfigured(from, m)
+		l.order.HearConfigured(from, m)
 		return
 	case report.Durable:
 		l.marks.hear(from, p.From, m)
@@ -72,7 +77,7 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	case report.Receiving:
 		l.progress.moving = true
 		return
-	case incomplete:
+	case loop.Incomplete:
 		l.progress.arriving(from)
 		l.parts.Arriving(from)
 		return
@@ -81,7 +86,7 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		l.parts.Hint(from)
 		return
 	case omega.Heartbeat:
-		hears := slices.Contains(m.Hears, l.network.self)
+		hears := slices.Contains(m.Hears, l.Network.Self())
 		l.heard[from] = heartbeat{next: register.Instance(m.Progress.Next), at: time.Now(), hears: hears}
 		l.behind.look(l.parts.TOB())
 		l.rests.look(l.parts.TOB())
@@ -89,29 +94,29 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 			a.heard(from, m.Progress)
 		}
 	}
-	l.network.heard(from, p)
+	l.Network.Heard(from, p)
 	l.parts.Receive(from, p)
 	if _, beat := p.Body.(omega.Heartbeat); beat {
 		// The parts know now what the sender has durably, and may have sent a PULL. On a full disk, the
 		// truncation must come before the answer.
-		l.retention.review()
+		l.retention.Review()
 	}
 }
 
-func (l *broadcasts) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
+func (l *broadcasts) Own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
 
-func (l *broadcasts) guards() { l.parts.Turn() }
+func (l *broadcasts) Turn() { l.parts.Turn() }
 
-func (l *broadcasts) leads() bool {
+func (l *broadcasts) Leads() bool {
 	leader, _ := l.parts.Leader()
-	return leader == l.network.self && len(l.network.all) > 2
+	return leader == l.Network.Self() && len(l.Network.All()) > 2
 }
 
-func (l *broadcasts) ended() {
+func (l *broadcasts) Ended() {
 	if l.delivered {
 		l.delivered = false
 		l.grown.Fire()
-		l.retention.retain()
+		l.retention.Retain()
 	}
 	if l.gaps.armed && l.room.wanted() && l.gaps.strict() {
 		l.closeGaps()
@@ -119,7 +124,7 @@ func (l *broadcasts) ended() {
 	if l.done > 0 || len(l.over) > 0 {
 		l.room.give(l.done)
 		l.pools.give(l.over)
-		l.done, l.over = 0, emptied(l.over)
+		l.done, l.over = 0, budget.Emptied(l.over)
 	}
 	l.progress.watch()
 	l.followLeader()

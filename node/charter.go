@@ -100,7 +100,7 @@ func (r *running) openFounding(h foundingHost, c Config) error {
 		foundingHost: h, host: r, founded: make(chan struct{}), joins: c.Join,
 		offers: map[process.ID]offer{}, greeted: map[process.ID]arrivedAs{}, callers: map[process.ID]error{},
 	}
-	r.founding, r.core.founding = f, f
+	r.founding = f
 	f.waits.Store(stored.Waits)
 	if !stored.Waits {
 		close(f.founded)
@@ -168,7 +168,7 @@ func (f *founding) listen() {
 	if wait.For(f.host.stopped, listeningTime) != nil {
 		return
 	}
-	f.host.inbox.post(func() {
+	f.host.inbox.Post(func() {
 		f.mu.Lock()
 		f.listens = false
 		f.mu.Unlock()

@@ -51,7 +51,7 @@ func (r *running) Init() error {
 		r.log.Info("this process has the permission to found a new cluster, until it stops")
 	}
 	f.permitted = true
-	r.inbox.post(f.advance)
+	r.inbox.Post(f.advance)
 	return nil
 }
 
@@ -98,7 +98,7 @@ func (f *founding) called(from process.ID, failure error) {
 	default:
 		return
 	}
-	f.host.inbox.post(f.listeningChanged)
+	f.host.inbox.Post(f.listeningChanged)
 }
 
 // calledBy says which call keeps this process from founding, and what to do. It is empty if none does. The

@@ -69,7 +69,7 @@ func (n *Node) newClaims() *claims.Claims {
 				work()
 				<-turns
 				if n.Err() == nil { // Otherwise the work could not read, and its result is void.
-					n.inbox.post(done)
+					n.inbox.Post(done)
 				}
 			})
 		},

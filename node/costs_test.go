@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/loop"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/retransmit"
@@ -20,7 +21,7 @@ import (
 // counting forwards and counts the packets of a process. Counts tells which: some depend on time, such as
 // heartbeats, pulls that follow them, and bare acknowledgements.
 type counting struct {
-	sender
+	loop.Sender
 	codec           *wire.Codec
 	counts          func(m process.Message) bool
 	encoded         []byte // The last packet.
@@ -29,12 +30,12 @@ type counting struct {
 
 func (c *counting) Send(to process.ID, p retransmit.Packet) {
 	c.count(p)
-	c.sender.Send(to, p)
+	c.Sender.Send(to, p)
 }
 
 func (c *counting) SendDelayed(to process.ID, p retransmit.Packet) {
 	c.count(p)
-	c.sender.SendDelayed(to, p)
+	c.Sender.SendDelayed(to, p)
 }
 
 func (c *counting) count(p retransmit.Packet) {
@@ -83,8 +84,8 @@ func countCosts(t *testing.T, variant string, at process.ID, decisions int) cost
 			require.NoError(t, err)
 		}
 		counted[id], err = ask(c.ctx, n.running, func() *counting {
-			w := &counting{sender: n.loop.network.links, codec: codec, counts: ofDecisions}
-			n.loop.network.links = w
+			w := &counting{Sender: n.loop.Network.Links, codec: codec, counts: ofDecisions}
+			n.loop.Network.Links = w
 			return w
 		})
 		require.NoError(t, err)

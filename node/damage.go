@@ -77,7 +77,7 @@ func (n *Node) unreadable(l register.Instance, err error) error {
 		in := &d.files[i].In
 		in.First, in.Last = min(in.First, l), max(in.Last, l)
 	} else {
-		d.files = append(d.files, Damage{file, Interval{l, l}})
+		d.files = append(d.files, Damage{file, Interval{First: l, Last: l}})
 		n.log.WithFields(logrus.Fields{"file": file, "instance": uint64(l)}).WithError(err).
 			Error("the history is damaged: the process goes on, and others must supply that part")
 	}

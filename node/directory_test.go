@@ -139,7 +139,7 @@ func TestAProcessStopsIfAConfigurationNamesAnotherDirectory(t *testing.T) {
 	silent := make(chan bool, 1)
 	emptied.Post(func() {
 		emptied.shunImpostors(&named)
-		silent <- emptied.loop.network.shuns(2)
+		silent <- emptied.loop.Network.Ignores(2)
 	})
 	require.True(t, <-silent, "it sends nothing in the rest of the iteration")
 	<-emptied.Done()

@@ -85,30 +85,9 @@
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //
-// Below this comment, doc.go explains the event loop, the attachments, and why founders and directories stay.
+// Below this comment, doc.go explains the attachments, and why founders and directories stay.
 package node
 
-// # The event loop
-//
-//	caller     Submit ──► room ──► ┐                        ┌──► storage (fsync goroutine) ─┐
-//	link       Receive ──────────► │ inbox ──► loop ──► parts ──► link (or its writers)     │
-//	clock      timer ────────────► │                        └──► history ──► Cursor         │
-//	storage    fsynced, read ────► ┘ ◄──────────────────────────────────────────────────────┘
-//
-// An iteration takes all mail from the inbox, runs the handlers, and evaluates the guards of the parts. It
-// ends with one write for each peer and one fsync for everything that was stored. Long messages are written
-// at once. An answer that needs the fsync, such as an ackWRITE, is sent by a later iteration, which hears of
-// its end.
-//
-// One goroutine at a time runs iterations. The goroutine that has read packets does so itself, unless
-// another one is at it. That saves a goroutine switch, which takes longer than the iteration. Requests,
-// timers and the ends of fsyncs wake a goroutine that the loop has for them. The loop waits for an fsync
-// only if that is small (64 KiB), no mail waits, and the disk is quick: see storage.Storage.ForceIfQuick.
-// Otherwise another goroutine does it, and its end is mail.
-//
-// A DECISION waits up to 500 µs for the next message to the same process, usually a WRITE (§6.4), which saves
-// a write. It does not wait if the receiver has forwarded messages, because it waits for their decisions.
-//
 // # Attachments
 //
 // What only some variants need of a Node is an attachment. The file attachments.go has the interface, and

@@ -1,8 +1,6 @@
 package node
 
 import (
-	"slices"
-
 	"paxon/process"
 	"paxon/tob"
 )
@@ -29,27 +27,21 @@ func (n *Node) checkHome(c *tob.Configuration, p process.ID, directory string) e
 // shunImpostors ends all exchange with the impostors of a configuration. If this process is one, it stops. It
 // runs on the event loop.
 func (n *Node) shunImpostors(c *tob.Configuration) {
-	network := n.loop.network
+	network := n.loop.Network
 	for _, p := range c.Processes() {
 		err := n.checkHome(c, p, n.directoryOf(p))
-		if err == nil || network.shuns(p) {
+		if err == nil || network.Ignores(p) {
 			continue
 		}
-		network.impostors = append(network.impostors, p)
+		network.Ignore(p)
 		if p == n.id { // Peers of earlier builds would go on counting its votes.
 			lost := &LostDirectoryError{Directory: n.storage.Directory(), Err: err}
-			n.inbox.post(func() { n.fail(lost) })
+			n.inbox.Post(func() { n.fail(lost) })
 			return
 		}
 		n.log.WithError(err).WithField("peer", p.String()).Error(
 			"a peer was met on another directory than the configuration names, so its votes do not count: " +
 				"before it returns on the right one, stop this process and remove peers.json and starts.json")
-		n.inbox.post(n.links.Recheck) // The next greeting tells the peer.
+		n.inbox.Post(n.links.Recheck) // The next greeting tells the peer.
 	}
-}
-
-// shuns reports whether packets to and from a process are dropped. The end of a connection is not enough,
-// because packets may wait in the inbox.
-func (n *network) shuns(p process.ID) bool {
-	return slices.Contains(n.impostors, p) || slices.Contains(n.impostors, n.self)
 }

@@ -10,7 +10,6 @@ import (
 	"paxon/internal/inquiry"
 	"paxon/internal/text"
 	"paxon/process"
-	"paxon/retransmit"
 )
 
 // compared are the settings that should be the same at all processes, and that no greeting compares.
@@ -38,17 +37,13 @@ func (r *running) openDesk(k kind, c Config) {
 	desk.Compare(all)
 	desk.Secure(r.files)
 	desk.DescribeBy(func(ctx context.Context) (any, error) { return r.describe(ctx, k, c.Cluster) })
-	r.core.desk = desk
 	if r.liars > 0 {
 		return
 	}
 	desk.Open(inquiry.Host{
 		Peers: r.answeringPeers,
-		Send: func(to process.ID, p inquiry.Packet) {
-			packet := retransmit.Packet{From: r.storage.Incarnation(), Body: p}
-			r.inbox.post(func() { r.links.Send(to, packet) })
-		},
-		Go: func(answer func(context.Context)) { r.watcher.Go(func() { answer(r.stopped) }) },
+		Send:  func(to process.ID, p inquiry.Packet) { r.inbox.Post(func() { r.send(to, p) }) },
+		Go:    func(answer func(context.Context)) { r.watcher.Go(func() { answer(r.stopped) }) },
 	})
 }
 

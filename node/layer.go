@@ -6,6 +6,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/deep"
+	"paxon/node/internal/loop"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -13,19 +14,14 @@ import (
 // The methods of this file are for layers with parts of their own (seasons.Variant.Own), such as package
 // machine.
 
-// request is a function that runs on the event loop.
-type request func()
-
-func (r request) begin() { r() }
-
 // Post runs a function on the event loop, where it may call the parts. It must not block. Post returns false
 // if the process has stopped. The caller bounds the number of its posts.
-func (n *Node) Post(call func()) bool { return n.inbox.submit(request(call)) }
+func (n *Node) Post(call func()) bool { return n.inbox.Submit(loop.Call(call)) }
 
 // Peek calls see on this goroutine, between two iterations of the event loop. It returns false instead if the
 // loop has work, another caller is in the way, or the process has stopped. See may query the parts. It must
 // not block, call the Node, or make a part send, store or set a timer.
-func (n *Node) Peek(see func()) (called bool) { return n.inbox.peek(see) }
+func (n *Node) Peek(see func()) (called bool) { return n.inbox.Peek(see) }
 
 // Batches returns delivered batches from an instance on: about 1 MiB of them, or none if the history lacks
 // the instance. They belong to the caller. The error is an *UnreadableError for that instance, ErrClosed or

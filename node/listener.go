@@ -48,7 +48,7 @@ func (r *running) listen(c Config) (err error) {
 func (r *running) startLinks(c link.Config) (err error) {
 	c.Network = supplied{r.port.network, r.port.listener}
 	c.Deaf = func(err error) {
-		r.inbox.post(func() {
+		r.inbox.Post(func() {
 			r.fail(fmt.Errorf("the listener of its links has ended: %w: expected it to stay open until "+
 				"Close: start the process again", err))
 		})

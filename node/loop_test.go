@@ -18,6 +18,7 @@ func TestManyInstancesInOneIterationAreDelivered(t *testing.T) {
 	c := newCluster(t, 3, "fall+spring", nil)
 	c.foundAndOpen(3)
 	n := c.nodes[3]
+	require.EqualValues(t, 40<<20, n.loop.Store.WindowBytes)
 	count := register.Instance(10 * n.options.Limits.Ahead)
 	round := register.Round{Number: 1, Process: 1, Incarnation: 1}
 	client := tob.Client{Process: 1, Incarnation: 1, Born: 1}
@@ -32,7 +33,7 @@ func TestManyInstancesInOneIterationAreDelivered(t *testing.T) {
 			}},
 			retransmit.Packet{From: 1, Body: tob.Decision{Instance: l, Round: round}})
 	}
-	n.loop.arrived(process.ID(1), packets)
+	n.loop.Arrived(process.ID(1), packets)
 	var next register.Instance
 	for range 2 { // An iteration handles its calls before its packets.
 		var err error

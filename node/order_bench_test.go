@@ -45,7 +45,7 @@ func BenchmarkDigests(b *testing.B) {
 func (c *cluster) rate(payloads [][]byte, off bool) float64 {
 	const turn = 50 * time.Millisecond
 	for _, n := range c.nodes {
-		n.Post(func() { n.loop.order.off = off })
+		n.Post(func() { n.loop.order.Off = off })
 	}
 	begun, sent := time.Now(), 0
 	for ; time.Since(begun) < turn; sent += len(payloads) {

@@ -53,7 +53,7 @@ func (p *progress) interval() time.Duration {
 func (p *progress) watch() {
 	if n := p.node; !p.armed && n.loop.parts.TOB().Waiting() > 0 {
 		p.armed = true
-		time.AfterFunc(p.interval(), func() { n.inbox.post(p.look) })
+		time.AfterFunc(p.interval(), func() { n.inbox.Post(p.look) })
 	}
 }
 
@@ -99,7 +99,7 @@ func (p *progress) arriving(from process.ID) {
 	if heard.arriving = cmp.Or(heard.arriving, time.Now()); time.Since(heard.arriving) > shortestLook/2 {
 		heard.arriving, p.moving = time.Now(), true
 		for _, q := range n.peers() {
-			n.links.Send(q, retransmit.Packet{From: n.storage.Incarnation(), Body: report.Receiving{}})
+			n.send(q, report.Receiving{})
 		}
 	}
 	n.loop.heard[from] = heard

@@ -17,6 +17,7 @@ import (
 	"paxon/internal/inquiry"
 	"paxon/internal/logqueue"
 	"paxon/internal/report"
+	"paxon/node/internal/loop"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/retransmit"
@@ -44,7 +45,8 @@ type Registers struct {
 
 // changes hosts the parts of CASPaxos on the event loop. Its fields belong to the loop.
 type changes struct {
-	*loop
+	*loop.Loop
+	marks *marks
 	parts *caspaxos.Process
 	watch func(key string, s caspaxos.State) // Nil before Watch.
 	book  map[process.ID]string              // The known addresses.
@@ -56,9 +58,9 @@ type changes struct {
 	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.
 }
 
-func (l *changes) receive(from process.ID, p retransmit.Packet) {
+func (l *changes) Receive(from process.ID, p retransmit.Packet) {
 	switch m := p.Body.(type) {
-	case incomplete: // A heartbeat may wait behind it.
+	case loop.Incomplete: // A heartbeat may wait behind it.
 		delete(l.quiet, from)
 		return
 	case report.Durable:
@@ -81,12 +83,12 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 	l.parts.Receive(from, p)
 }
 
-func (l *changes) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
-func (l *changes) leads() bool                              { return false }
+func (l *changes) Own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
+func (l *changes) Leads() bool                              { return false }
 
-func (l *changes) guards() { l.parts.Turn() }
+func (l *changes) Turn() { l.parts.Turn() }
 
-func (l *changes) ended() {
+func (l *changes) Ended() {
 	if l.over > 0 {
 		l.room.Release(l.over)
 		l.over, l.open, l.broken = 0, l.open-int(l.over), time.Time{}
@@ -155,9 +157,9 @@ func newRegisters(config RegistersConfig, log logqueue.Logger) *Registers {
 	return r
 }
 
-func (r *Registers) host(l *loop, p plan) error {
-	r.loop = &changes{loop: l, room: r.room, book: p.config.corrected(), quiet: map[process.ID]int{}}
-	l.hosted = r.loop
+func (r *Registers) host(l *loop.Loop, p plan) error {
+	r.loop = &changes{Loop: l, marks: newMarks(r.running, p.variant), room: r.room, book: p.config.corrected(), quiet: map[process.ID]int{}}
+	l.Parts = r.loop
 	return nil
 }
 
@@ -177,14 +179,14 @@ func (r *Registers) startParts() { r.loop.parts.Start() }
 func (r *Registers) build(p plan) error {
 	variant := p.variant
 	host := seasons.Host{
-		Net: registersNet{r.loop.network, r.loop}, Incarnation: r.storage.Incarnation(),
-		Clock: newStopwatch(r.loop.rang, nil), Rand: newRand(), Ordered: inOrder,
+		Net: registersNet{r.loop.Network, r.loop}, Incarnation: r.storage.Incarnation(),
+		Clock: loop.NewMonotonic(r.loop.RunTimer, nil), Rand: newRand(), Ordered: inOrder,
 	}
-	s := r.loop.store
+	s := r.loop.Store
 	if s != nil {
 		r.binding = binding{Store: s, host: r.running}
 		host.Store = &r.binding
-		host.Healthy = s.healthy
+		host.Healthy = s.Healthy
 	}
 	r.keeps = variant.Needs(host).Store != nil
 	r.loop.parts = caspaxos.Build(variant, host, r.options, caspaxos.Setting{
@@ -199,10 +201,7 @@ func (r *Registers) build(p plan) error {
 	r.beatOn(host.Clock)
 	r.latest.Store(new(r.loop.parts.Configuration()))
 	r.voters.Store(new(r.latest.Load().Acceptors()))
-	if s != nil && s.err != nil {
-		return s.err
-	}
-	if err := r.storage.Err(); err != nil || !r.keeps {
+	if err := cmp.Or(s.Err(), r.storage.Err()); err != nil || !r.keeps {
 		return err
 	}
 	if err := r.binding.open(r.config, r.loop.parts); err != nil {
@@ -227,7 +226,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 		}
 		r.welcome(id, address)
 		if peers[id].Connected { // Without this, it rejects the next requests until they are repeated.
-			r.tell(id, caspaxos.Stale{Configuration: c})
+			r.send(id, caspaxos.Stale{Configuration: c})
 		}
 		if len(c.Target) == 0 && !slices.Contains(members, id) && slices.Contains(members, r.id) {
 			r.retire(id, members, r.config.Peers, r.loop.book)
@@ -240,12 +239,12 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 
 func (r *Registers) connected(p process.ID) {
 	r.connects.Fire()
-	r.inbox.post(func() {
+	r.inbox.Post(func() {
 		if r.loop.open > 0 && r.loop.broken.IsZero() {
 			r.loop.broken = time.Now()
 		}
 		r.founding.connected(p)
-		if r.metAllPeers() && !r.loop.gate.closed {
+		if r.metAllPeers() && !r.loop.GateClosed() {
 			r.loop.parts.RecordFounding()
 		}
 		r.loop.marks.connected(p)

@@ -122,7 +122,7 @@ func (r *Registers) learnDirectories(i link.Introduction) error {
 // disowned lets heed decide whether a refusal of its directory stops this process. The refusal of a peer that
 // has left does not count, because its address may now belong to a second cluster.
 func (r *Registers) disowned(refusal *link.RefusedError) {
-	r.inbox.post(func() {
+	r.inbox.Post(func() {
 		if r.links.Stats().Peers[refusal.Peer].Left {
 			return
 		}
@@ -162,7 +162,7 @@ func (r *Registers) sharesDirectory(i link.Introduction) bool {
 
 func (r *Registers) welcome(p process.ID, address string) {
 	r.loop.book[p] = cmp.Or(r.loop.book[p], r.config.Addresses[p], address)
-	r.loop.network.add(p)
+	r.loop.Network.Add(p)
 	r.links.Add(p, r.loop.book[p])
 }
 

@@ -53,8 +53,8 @@ func newRegistersCosts(t *testing.T) *registersCosts {
 			}
 		}
 		c.counted[id], err = ask(c.ctx, r.running, func() *counting {
-			w := &counting{sender: r.loop.network.links, codec: codec, counts: ofRegisters}
-			r.loop.network.links = w
+			w := &counting{Sender: r.loop.Network.Links, codec: codec, counts: ofRegisters}
+			r.loop.Network.Links = w
 			return w
 		})
 		require.NoError(t, err)

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/caspaxos"
+	"paxon/node/internal/loop"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/wire"
@@ -32,7 +33,7 @@ type sweepCounts struct {
 
 // sweepSender is the links of one process, with counts.
 type sweepSender struct {
-	sender
+	loop.Sender
 	*sweepCounts
 }
 
@@ -53,7 +54,7 @@ func (s sweepSender) Send(to process.ID, p retransmit.Packet) {
 			s.had.Add(1)
 		}
 	}
-	s.sender.Send(to, p)
+	s.Sender.Send(to, p)
 }
 
 // setAll sets so many keys at p1 to values of 100 bytes.
@@ -111,7 +112,7 @@ func TestFillingBesideClients(t *testing.T) {
 	counts := &sweepCounts{codec: codec}
 	count := func(id process.ID) {
 		r := c.running[id]
-		r.inbox.post(func() { r.loop.network.links = sweepSender{r.loop.network.links, counts} })
+		r.inbox.Post(func() { r.loop.Network.Links = sweepSender{r.loop.Network.Links, counts} })
 	}
 	c.setAll("key", *fillKeys-missed/2, "a")
 	for id := range c.running {

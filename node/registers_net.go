@@ -2,13 +2,14 @@ package node
 
 import (
 	"paxon/caspaxos"
+	"paxon/node/internal/loop"
 	"paxon/process"
 	"paxon/retransmit"
 )
 
 // registersNet is the network of the parts of CASPaxos.
 type registersNet struct {
-	*network
+	*loop.Network
 	loop *changes
 }
 
@@ -17,14 +18,14 @@ type registersNet struct {
 // An emptied founder that joins has the epoch of its peers, but no vote. So a process that is outside tells
 // the epoch 0, and the peers count it as silent.
 func (n registersNet) Send(to process.ID, p retransmit.Packet) {
-	if to != n.self && n.loop.book[to] == "" {
+	if to != n.Self() && n.loop.book[to] == "" {
 		return
 	}
 	_, tellsEpoch := p.Body.(caspaxos.Behind)
 	if tellsEpoch && n.loop.parts.Outside() {
 		p.Body = caspaxos.Behind{}
 	}
-	n.network.Send(to, p)
+	n.Network.Send(to, p)
 }
 
 // addUnlisted lets the parts send to the members without an address, which then seem to be down. The first
@@ -34,7 +35,7 @@ func (r *Registers) addUnlisted(members []process.ID) {
 		if p == r.id || r.loop.book[p] != "" {
 			continue
 		}
-		r.loop.network.add(p)
+		r.loop.Network.Add(p)
 		r.log.WithField("peer", p.String()).Warn(
 			"a member without an address seems down: it is a founder, so put its line back into peers")
 	}

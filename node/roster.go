@@ -56,11 +56,11 @@ func (n *Node) newRoster() {
 func (n *Node) configured() {
 	r := &n.roster
 	c := r.configurations.Latest()
-	n.loop.setLimits(n.options.Limits.With(r.configurations.Current().Limits))
+	n.loop.SetLimits(n.options.Limits.With(r.configurations.Current().Limits))
 	if c.Epoch > 0 {
 		// The history beyond a checkpoint may not survive a crash. A process that fell back to an earlier
 		// configuration would need a quorum of the earlier members, and would refuse the later ones.
-		n.inbox.post(func() { n.loop.parts.TOB().CheckpointSoon() })
+		n.inbox.Post(func() { n.loop.parts.TOB().CheckpointSoon() })
 	}
 	n.voters.Store(&c.Members)
 	before := r.latest.Swap(&c)
@@ -101,7 +101,7 @@ func (n *Node) configured() {
 func (n *Node) reach(p process.ID, address string) {
 	address = cmp.Or(n.config.Addresses[p], address)
 	n.roster.book[p] = address
-	n.loop.network.add(p)
+	n.loop.Network.Add(p)
 	n.links.Add(p, address)
 }
 
@@ -109,7 +109,7 @@ func (n *Node) reach(p process.ID, address string) {
 func (n *Node) peers() []process.ID {
 	all := n.roster.configurations.All()
 	if len(n.roster.configurations.Latest().Members) == 0 {
-		all = n.loop.network.all // It waits to be added.
+		all = n.loop.Network.All() // It waits to be added.
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(p process.ID) bool { return p == n.id })
 }

@@ -19,7 +19,6 @@ import (
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
-	"paxon/register"
 	"paxon/seasons/catalog"
 	"paxon/tob"
 	"paxon/wire"
@@ -127,13 +126,6 @@ func TestDeliverGetsTheOffsetsOfABatch(t *testing.T) {
 	require.Equal(t, []tob.Position{{Instance: 3}, {Instance: 3, Offset: 1}}, at)
 }
 
-func TestTheNewestBytesBeginAtASampleThatHasJustAsMany(t *testing.T) {
-	var s sizes
-	s.add(1, 10)
-	s.add(2, 10)
-	require.EqualValues(t, 2, s.newest(10))
-}
-
 func TestTimeoutsMayHaveTheirLeastValues(t *testing.T) {
 	const ms = time.Millisecond
 	least := Timeouts{
@@ -166,7 +158,7 @@ func TestALayerJudgesOnlyTheVariantOfADirectoryThatHasOne(t *testing.T) {
 // stall holds up the event loop until the test ends, and returns a context that has ended.
 func stall(t *testing.T, r *running) context.Context {
 	t.Helper()
-	r.inbox.post(func() { <-t.Context().Done() })
+	r.inbox.Post(func() { <-t.Context().Done() })
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	return ctx
@@ -201,14 +193,6 @@ func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
 	refusal, err := ask(c.ctx, n.running, func() error { return n.checkEdit(e, e.ofBroadcast()) })
 	require.NoError(t, err)
 	require.NoError(t, refusal)
-}
-
-func TestSamplesOfSizesAreAStepApart(t *testing.T) {
-	s := sizes{step: 10}
-	for l := range register.Instance(110) {
-		s.add(l+1, 1)
-	}
-	require.Len(t, s.samples, 11)
 }
 
 func TestTheOnlyAccusationIsTheReasonOfALostDirectory(t *testing.T) {

@@ -1,15 +1,20 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/inquiry"
 	"paxon/node/internal/greeting"
+	"paxon/node/internal/loop"
+	"paxon/node/internal/store"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/wire"
 )
@@ -28,7 +33,7 @@ type plan struct {
 // kind is a Node or Registers. Its first methods are the steps of a start in which the two differ.
 type kind interface {
 	// host makes a loop run the parts of this kind. The storage is open.
-	host(l *loop, p plan) error
+	host(l *loop.Loop, p plan) error
 	// greet completes the configuration of the links, and the rules of their greetings.
 	greet(c *link.Config, rules *greeting.Rules, p plan) foundingHost
 	// build makes the parts from what the storage returns. The links run, and their greetings wait.
@@ -57,7 +62,7 @@ func (r *running) start(k kind, p plan) (err error) {
 	}
 	r.newLoop(p)
 	if err := r.assemble(k, p); err != nil {
-		r.inbox.close()
+		r.inbox.Stop()
 		return errors.Join(err, r.free())
 	}
 	r.run()
@@ -66,15 +71,28 @@ func (r *running) start(k kind, p plan) (err error) {
 
 // newLoop makes the event loop, without parts.
 func (r *running) newLoop(p plan) {
-	l := &loop{marks: newMarks(r, p.variant)}
-	l.inbox = newInbox(func() bool { return l.store == nil || !l.store.behind() })
+	l := loop.New()
+	l.Intercept = r.intercept
 	if p.variant.Recovers {
-		l.store = newStore(r.storage, p.records, l.inbox.post, r.now)
-		l.store.pace = newPace(r.log, r.now)
-		l.store.records = r.storage.Stats().Records
-		l.store.atOnce = p.config.Storage.Unforced
+		progress, records := newPace(r.log, r.now), r.storage.Stats().Records
+		l.Store = store.New(r.storage, p.records, l.Post, r.now)
+		l.Store.Reading = func(read int) { progress.tell("reading what is stored", read, records) }
+		l.Store.Unforced = p.config.Storage.Unforced
 	}
-	r.core, r.inbox = l, l.inbox
+	r.core, r.inbox = l, l.Inbox
+}
+
+// intercept is loop.Loop.Intercept.
+func (r *running) intercept(from process.ID, p retransmit.Packet) (taken bool) {
+	switch m := p.Body.(type) {
+	case offer:
+		r.founding.hear(from, m)
+	case inquiry.Packet:
+		r.services.Inquiries.Receive(from, m)
+	default:
+		return false
+	}
+	return true
 }
 
 // assemble makes all that the event loop will run.
@@ -109,7 +127,7 @@ func (r *running) connectAndBuild(k kind, p plan) error {
 	links := link.Config{
 		Self: c.Process, Incarnation: r.storage.Incarnation(), Cluster: c.Cluster, Codec: p.packets,
 		Listen: c.Listen, Peers: c.Peers, Log: r.log, Stream: c.Stream,
-		Receive: l.arrived, Arriving: l.arriving, Connected: k.connected,
+		Receive: l.Arrived, Arriving: l.Arriving, Connected: k.connected,
 		Directory: r.storage.Directory(), Quorate: r.quorate,
 		Disowned: func(err *link.RefusedError) { r.accused(err.Peer, err) },
 		Features: []string{featureProbes, featureCharter},
@@ -131,8 +149,8 @@ func (r *running) connectAndBuild(k kind, p plan) error {
 		return err
 	}
 	c.correct(r.links)
-	l.network = newNetwork(c.Process, c.ids(), r.links)
-	l.closeGate(k.startParts)
+	l.Network = loop.NewNetwork(c.Process, c.ids(), r.links)
+	l.CloseGate(k.startParts)
 	return k.build(p)
 }
 
@@ -142,6 +160,18 @@ func (r *running) run() {
 	r.watcher.Go(r.watchDirectory)
 	go func() {
 		defer close(r.ended)
-		r.core.run()
+		r.core.Run()
 	}()
+}
+
+// mayVote returns a *StalledError that says why the process must not vote now, or nil. It never waits.
+func (r *running) mayVote() error { return cmp.Or(r.awaitsAccusers(), r.Founding()) }
+
+// tryGate lets the event loop open the gate, if the process may vote by then. Any goroutine may call it.
+func (r *running) tryGate() {
+	r.inbox.Post(func() {
+		if r.core.GateClosed() && r.mayVote() == nil {
+			r.core.OpenGate()
+		}
+	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"paxon/internal/deep"
 	"paxon/node/disks"
+	"paxon/node/internal/order"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -89,6 +90,10 @@ type Peer struct {
 	link.PeerStats
 }
 
+// Interval is the instances from its field First to its field Last, both included. The zero Interval has
+// none.
+type Interval = order.Interval
+
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
 func (n *Node) Status(ctx context.Context) (Status, error) {
 	s, err := ask(ctx, n.running, n.status)
@@ -104,12 +109,12 @@ func (n *Node) status() Status {
 		FirstBatch: n.Restores().Shown(first), NextBatch: next, LastChange: n.loop.change,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Clients: n.loop.parts.TOB().Clients(),
-		Healthy: n.loop.store == nil || n.loop.store.healthy(),
+		Healthy: n.loop.Store.Healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
 		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(), Directories: n.directories(),
 	}
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
-	s.HeldBytes, s.HeldFor = n.loop.retention.held()
+	s.HeldBytes, s.HeldFor = n.loop.retention.Held()
 	s.CatchingUp = n.loop.parts.TOB().Pace(n.id) == tob.Behind
 	s.RestsFor = n.loop.parts.TOB().RestsFor()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
@@ -119,13 +124,13 @@ func (n *Node) status() Status {
 	}
 	s.outvoted = cmp.Or(n.mayVote(), s.outvoted)
 	for _, id := range n.peers() {
-		heard, compared := n.loop.heard[id], n.loop.order.comparison.With(id)
-		differs, other := n.loop.order.differs(id)
+		heard := n.loop.heard[id]
+		same, differs, other := n.loop.order.With(id)
 		s.Peers = append(s.Peers, Peer{
 			ID: id, Address: cmp.Or(s.Links.Peers[id].Answered, n.roster.book[id]), Next: heard.next,
 			Silence: time.Since(cmp.Or(heard.at, n.begun)),
 			Epoch:   n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
-			Same: intervalOf(compared.Same), Differs: differs, OtherConfiguration: other,
+			Same: same, Differs: differs, OtherConfiguration: other,
 		})
 	}
 	return s

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"paxon/internal/budget"
 	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/tob"
@@ -55,16 +56,16 @@ type proof struct {
 	signature process.Signature
 }
 
-// begin starts the broadcasts. It runs on the loop. The parts copy each payload into a frame, so the next
+// Begin starts the broadcasts. It runs on the loop. The parts copy each payload into a frame, so the next
 // submission can have the memory while that is still in the cache.
-func (s *submission) begin() {
+func (s *submission) Begin() {
 	if len(s.payloads) > 0 && s.message.Client != (tob.Client{}) {
 		s.loop.broadcastAs(s)
 	} else {
 		s.loop.broadcast(s)
 	}
 	s.loop.pools.release(s.copies)
-	s.message.Payload, s.payloads, s.copies = nil, emptied(s.payloads), nil
+	s.message.Payload, s.payloads, s.copies = nil, budget.Emptied(s.payloads), nil
 }
 
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
@@ -79,7 +80,7 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	s.left -= count
 	if s.left == 0 {
 		s.loop.done += s.room
-		s.message, s.each, s.many = tob.Broadcast{}, emptied(s.each), nil
+		s.message, s.each, s.many = tob.Broadcast{}, budget.Emptied(s.each), nil
 		s.proof, s.room, s.open, s.gone = proof{}, 0, 0, nil
 		s.loop.over = append(s.loop.over, s)
 	}

@@ -75,7 +75,7 @@ func (a *admission) links(c *link.Config, rules *greeting.Rules) {
 func (a *admission) heedRefusals(c *link.Config) {
 	n := a.node
 	c.Removed = func(err *link.RefusedError) {
-		n.inbox.post(func() {
+		n.inbox.Post(func() {
 			_, next := n.Bounds()
 			// The address of a retired peer may belong to a second cluster.
 			if !slices.Contains(a.newest().Retired, err.Peer) && n.heed(n.config, err, next > 1) {

@@ -17,7 +17,7 @@ func (n *Node) yieldUntilTruncated(variant *seasons.Variant) {
 	n.log.WithField("atMost", n.options.Omega.MaxTimeout.String()).Warn(
 		"the disk is nearly full: this process does not lead until it has heard all others")
 	end := n.now().Add(n.options.Omega.MaxTimeout)
-	waits := func() bool { return !n.loop.retention.reviewed && n.now().Before(end) }
+	waits := func() bool { return !n.loop.retention.Reviewed && n.now().Before(end) }
 	build := variant.Omega
 	variant.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,

@@ -8,8 +8,6 @@ import (
 
 	"paxon/node/link"
 	"paxon/node/secure"
-	"paxon/process"
-	"paxon/register"
 	"paxon/register/proven"
 	"paxon/seasons"
 	"paxon/wire"
@@ -100,13 +98,4 @@ func recordFormat(v seasons.Variant, records *wire.Codec) string {
 		return records.Fingerprint()
 	}
 	return fmt.Sprintf("%s, proofs %d", records.Fingerprint(), proven.Format)
-}
-
-// provenBatch returns the batch of a record, if that is the copy of a register among liars.
-func provenBatch(record process.Record) (batch register.Value, is bool) {
-	c, is := record.(proven.Copy)
-	if len(c.Value) == 0 { // Otherwise it has voted for another value than the last proposal.
-		return c.Accept.Value, is
-	}
-	return c.Value, is
 }

@@ -20,7 +20,7 @@ func (t *rowTable) host(h *seasons.Host, _ *seasons.Variant) error {
 	if err != nil {
 		return AtKey("memory", err)
 	}
-	t.watched = r.Watching(t.node.inbox.post)
+	t.watched = r.Watching(t.node.inbox.Post)
 	h.Rows = t.watched
 	return nil
 }

@@ -117,8 +117,8 @@ type memoryDisks struct{ segments }
 // there.
 func (m *memoryDisks) host(h *seasons.Host, v *seasons.Variant) error {
 	n := m.node
-	n.loop.card = memory.NewCard(m.set, nil)
-	h.Memory = n.loop.card
+	n.loop.Card = memory.NewCard(m.set, nil)
+	h.Memory = n.loop.Card
 	*v = slots.Under(*v, slots.Config{Overtaken: func(key uint64, _ process.ID) {
 		if leader, _ := n.loop.parts.Leader(); leader == n.id { // A follower catches up from its leader.
 			n.fenced(key + 1)

@@ -56,6 +56,10 @@ var Layers = []Layer{
 		Outsiders: []string{"leading.go", "with_offers.go"},
 	},
 	{Package: "paxon/node", Chooser: "attachments.go", Flags: variantFlags},
+	{Package: "paxon/node/internal/loop"},
+	{Package: "paxon/node/internal/order"},
+	{Package: "paxon/node/internal/retention"},
+	{Package: "paxon/node/internal/store"},
 	{Package: "paxon/sim", Chooser: "plan.go", Flags: variantFlags},
 	{Package: "paxon/explore", Chooser: "plan.go", Flags: variantFlags},
 }

@@ -1,7 +1,7 @@
 // Package digest finds out whether two processes have delivered the same messages at the same positions, and
 // have the same configuration. It has no goroutine, clock or I/O.
 //
-//	Implements   the comparison of orders, for package node
+//	Implements   the comparison of orders, for package order
 //	Requests     Ledger: Add, Prepend, Stored, Load; Comparison: Report, Hear, With, Outvoted;
 //	             Configurations: Hear, With, Outvoted
 //
@@ -34,7 +34,7 @@
 //
 // Each report spans all instances that both have. So a lost report or a restart leaves no gap.
 //
-// Package node saves the Ledger in the file digests after each 64 MiB of history. A start hashes only the
+// Package order saves the Ledger in the file digests after each 64 MiB of history. A start hashes only the
 // rest, in the background at 32 MiB a second. Meanwhile the process compares only newer instances. If the
 // file is missing or damaged, or does not fit the history, the start hashes the whole history again.
 package digest

@@ -1,11 +1,8 @@
-package node
+package retention
 
 import (
-	"errors"
 	"math"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -15,21 +12,22 @@ import (
 
 	"paxon/process"
 	"paxon/register"
-	"paxon/seasons"
-	"paxon/tob"
 )
 
 // absentee is a history with its retention. One process has delivered it only up to an instance.
 type absentee struct {
-	retention
+	*Retention
 	hook                 *logtest.Hook
 	oldest, stable, next register.Instance
 }
 
+// window is how many instances a process may lack that only waits for decisions.
+const window = 16
+
 func newAbsentee(keep, absent int64) *absentee {
 	log, hook := logtest.NewNullLogger()
-	a := &absentee{newRetention(keep, absent, seasons.DefaultOptions(), log), hook, 1, 1, 1}
-	a.history, a.slowest = a, func() (process.ID, register.Instance) { return 3, a.stable }
+	a := &absentee{New(keep, absent, window, log), hook, 1, 1, 1}
+	a.History, a.Slowest = a, func() (process.ID, register.Instance) { return 3, a.stable }
 	return a
 }
 
@@ -47,10 +45,10 @@ func (a *absentee) Drop(below register.Instance) register.Instance {
 // deliver adds batches. Without RetainBytes, the program truncates everything after each.
 func (a *absentee) deliver(batches, bytes int) {
 	for range batches {
-		a.add(a.next, bytes)
+		a.Add(a.next, bytes)
 		a.next++
-		if a.retain(); a.keep == 0 {
-			a.truncate(a.next)
+		if a.Retain(); a.keep == 0 {
+			a.Retention.Truncate(a.next)
 		}
 	}
 }
@@ -117,7 +115,7 @@ func TestWithoutALimitTheLogWarns(t *testing.T) {
 		a.deliver(1000, size)
 		require.EqualValues(t, 1, a.oldest)
 		require.Equal(t, slices.Repeat([]logrus.Level{logrus.WarnLevel}, 4), logged(a.hook), "64 to 512 MiB")
-		held, p := a.held()
+		held, p := a.Held()
 		require.Equal(t, []any{1000*size - keep, process.ID(3)}, []any{held, p})
 		a.stable = a.next
 		a.deliver(1, size)
@@ -127,7 +125,7 @@ func TestWithoutALimitTheLogWarns(t *testing.T) {
 
 func TestAProcessThatMayLeadIsNotLeftBehind(t *testing.T) {
 	a := newAbsentee(10, 10)
-	a.deliver(int(seasons.DefaultOptions().Limits.Window), 1000)
+	a.deliver(window, 1000)
 	require.EqualValues(t, 1, a.oldest)
 	a.deliver(1, 1000)
 	require.EqualValues(t, 2, a.oldest)
@@ -137,84 +135,36 @@ func TestTheLimitDropsOnlyWhatIsAskedFor(t *testing.T) {
 	for absent, first := range map[int64]int{0: 1, 10: 5, math.MaxInt64: 1} {
 		a := newAbsentee(0, absent)
 		for ; a.next < 100; a.next++ {
-			a.add(a.next, 100)
-			a.retain()
+			a.Add(a.next, 100)
+			a.Retain()
 		}
 		require.EqualValues(t, 1, a.oldest)
-		require.EqualValues(t, first, a.truncate(5))
+		require.EqualValues(t, first, a.Retention.Truncate(5))
 	}
 }
 
-// The history from before a restart counts towards the limit of Truncate.
-func TestTheLimitOutlastsARestart(t *testing.T) {
-	const size = 10_000
-	c := newCluster(t, 3, "paxos", func(c *Config) {
-		c.AbsentBytes, c.Options.Limits.CheckpointBatches = 24*size, 2
-	})
-	c.foundAndOpen(1, 2)
-	at := c.broadcast(1, slices.Repeat([]string{large("", size)}, 40)...)
-	c.close(1, 2)
-	c.open(1)
-	c.until(1, func(s Status) bool { return s.HeldBytes > 0 })
-	require.InDelta(t, 40*size, c.status(1).HeldBytes, size)
-	first, err := c.nodes[1].Truncate(c.ctx, math.MaxUint64)
-	require.NoError(t, err)
-	require.GreaterOrEqual(t, first, at[40-24-24/precision].Instance)
-	require.LessOrEqual(t, first, at[40-24].Instance)
+func TestTheNewestBytesBeginAtASampleThatHasJustAsMany(t *testing.T) {
+	var s sizes
+	s.Add(1, 10)
+	s.Add(2, 10)
+	require.EqualValues(t, 2, s.newest(10))
 }
 
-// Winter reports nothing as durable. Its status names the process that is down nevertheless.
-func TestTheLimitInWinter(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 3, "winter", func(c *Config) {
-		c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = 100, 1<<20, 2
-	})
-	c.open()
-	c.close(3)
-	c.broadcast(1, large("", 1000))
-	c.until(1, func(s Status) bool { return s.HeldFor == 3 })
-	c.open(3)
-	c.until(1, func(s Status) bool { return s.HeldBytes == 0 })
+func TestSamplesOfSizesAreAStepApart(t *testing.T) {
+	s := sizes{step: 10}
+	for l := range register.Instance(110) {
+		s.Add(l+1, 1)
+	}
+	require.Len(t, s.samples, 11)
 }
 
-// Three processes drop their history by themselves, and use its files again.
-func TestHistoryIsRetained(t *testing.T) {
-	t.Parallel()
-	const keep = 1 << 20
-	c := newCluster(t, 3, "paxos", func(c *Config) {
-		c.RetainBytes = keep
-		c.Storage.SegmentBytes = 1 << 20
-		c.Options.Limits.CheckpointBytes = 1 << 18
-	})
-	c.open()
-	n := c.nodes[1]
-	payload := make([]byte, 32<<10)
-	first := register.Instance(1)
-	for i := 0; first == 1 || i < 200; i++ {
-		_, err := n.Broadcast(c.ctx, payload)
-		require.NoError(t, err)
-		first, _ = n.Bounds()
+// A liar says for ever that it has delivered nothing.
+func TestALiarHoldsNoMoreThanAbsentBytes(t *testing.T) {
+	const batch = 8 << 20
+	for _, keep := range []int64{0, 4 * batch} {
+		a := newAbsentee(keep, 0)
+		a.Distrust()
+		a.deliver(1000, batch)
+		require.InDelta(t, keep+byzantineAbsent, int64(a.next-a.oldest)*batch, heldWorth)
 	}
-	_, err := n.Cursor(tob.Position{}).Next()
-	var truncated *TruncatedError
-	require.ErrorAs(t, err, &truncated)
-	// Earlier messages may still become durable now, and more of the history be dropped. The reader then
-	// continues where the error says.
-	deliveries, err := n.Cursor(tob.Position{Instance: first}).Next()
-	for errors.As(err, &truncated) {
-		require.Greater(t, truncated.First, first, "it is there, and is called truncated")
-		first = truncated.First
-		deliveries, err = n.Cursor(tob.Position{Instance: first}).Next()
-	}
-	require.NoError(t, err)
-	require.NotEmpty(t, deliveries)
-	segments, err := filepath.Glob(filepath.Join(c.configs[1].Dir, "log", "*"))
-	require.NoError(t, err)
-	size := int64(0)
-	for _, s := range segments {
-		info, err := os.Stat(s)
-		require.NoError(t, err)
-		size += info.Size()
-	}
-	require.Less(t, size, int64(12*keep), "200 messages of 32 KiB were broadcast, and more")
 }

@@ -1,4 +1,4 @@
-package node
+package store
 
 import (
 	"bytes"
@@ -35,8 +35,8 @@ func newLoggedValues() loggedValues {
 	return loggedValues{open: map[uint64][]byte{}, long: map[uint64][]byte{}}
 }
 
-// batchOfCopy returns the batch in a built-in copy of a register, and false for any other record.
-func batchOfCopy(record process.Record) (batch register.Value, isCopy bool) {
+// BatchOfCopy returns the batch in a built-in copy of a register, and false for any other record.
+func BatchOfCopy(record process.Record) (batch register.Value, isCopy bool) {
 	if c, plain := record.(register.Copy); plain {
 		return c.Value, true
 	}
@@ -69,7 +69,7 @@ func (v *loggedValues) keepIfLong(instance uint64, record process.Record, value 
 	if len(value) < longValue {
 		return
 	}
-	if batch, _ := batchOfCopy(record); sameValue(batch, value) {
+	if batch, _ := BatchOfCopy(record); sameValue(batch, value) {
 		v.long[instance] = batch
 	}
 }

@@ -1,6 +1,6 @@
 //go:build long || hunt
 
-package node
+package store
 
 import (
 	"fmt"
@@ -26,7 +26,7 @@ type plainMap = map[uint64]process.Record
 // mapModel runs random steps on a real store and on a plain map. It cuts the power before each write.
 type mapModel struct {
 	rng   *rand.Rand
-	plant func(forcedLog) forcedLog
+	plant func(WAL) WAL
 	floor uint64                      // Keys below it were forgotten, and may come back.
 	ever  map[uint64][]process.Record // All that was put.
 
@@ -46,7 +46,7 @@ type powerCut struct {
 // compareWithMap returns the first difference between the store and the map. Each life of the process begins
 // on the disk of a late power cut in the life before. The seed fixes the steps, but not what each cut
 // tears: that also depends on the writes in the background.
-func compareWithMap(t *testing.T, seed uint64, lives int, plant func(forcedLog) forcedLog) error {
+func compareWithMap(t *testing.T, seed uint64, lives int, plant func(WAL) WAL) error {
 	t.Helper()
 	m := &mapModel{
 		rng: rand.New(rand.NewPCG(seed, 1)), tearing: rand.New(rand.NewPCG(seed, 2)),
@@ -157,4 +157,4 @@ func (m *mapModel) check(t *testing.T, cut powerCut) error {
 	return fmt.Errorf("a put is lost: found %v, expected one of %v", s.found, cut.allowed)
 }
 
-func unplanted(log forcedLog) forcedLog { return log }
+func unplanted(log WAL) WAL { return log }

@@ -1,4 +1,4 @@
-package node
+package store
 
 import (
 	"time"
@@ -10,14 +10,14 @@ import (
 // because a client that pauses for just so long would always wait for that fsync.
 const syncTick = 350 * time.Millisecond
 
-// historySync makes each delivery durable within a second, if an fsync takes at most 150 ms. No decision
+// HistorySync makes each delivery durable within a second, if an fsync takes at most 150 ms. No decision
 // needs that. But the survivor of a lost majority has no peer from which it could pull its last batches.
 //
 // At the first tick after a delivery, the history joins the next fsync of the votes. If none has begun by the
 // second tick, the history gets its own. So a process that keeps voting pays no further fsync, and an idle
 // one has no timer. All methods run on the event loop.
-type historySync struct {
-	store   *store
+type HistorySync struct {
+	store   *Store
 	include func() // It is storage.History.Include.
 	clock   process.Clock
 
@@ -25,24 +25,25 @@ type historySync struct {
 	fresh    bool   // The history has changed since the last call of include.
 	included bool   // That call may still wait for an fsync.
 	begun    uint64 // The value of store.begun at that call.
-	forcing  bool   // An fsync of its own is in progress.
+	syncing  bool   // An fsync of its own is in progress.
 }
 
-func newHistorySync(s *store, include func(), clock process.Clock) *historySync {
-	return &historySync{store: s, include: include, clock: clock}
+// NewHistorySync returns that of a store, which must not be nil.
+func NewHistorySync(s *Store, include func(), clock process.Clock) *HistorySync {
+	return &HistorySync{store: s, include: include, clock: clock}
 }
 
-// changed is called after each change of the history. It does nothing at a nil receiver.
-func (h *historySync) changed() {
+// Changed is called after each change of the history. It does nothing at a nil receiver.
+func (h *HistorySync) Changed() {
 	if h == nil {
 		return
 	}
 	h.fresh = true
-	h.wind()
+	h.arm()
 }
 
-// wind sets the timer if anything is left to do.
-func (h *historySync) wind() {
+// arm sets the timer if anything is left to do.
+func (h *HistorySync) arm() {
 	if h.ticking || !h.fresh && !h.included {
 		return
 	}
@@ -50,29 +51,29 @@ func (h *historySync) wind() {
 	h.clock.After(syncTick, h.tick)
 }
 
-func (h *historySync) tick() {
+func (h *HistorySync) tick() {
 	h.ticking = false
 	waits := h.included && h.store.begun == h.begun
 	// On a slow disk, a further fsync behind the one in progress would double the time of the next vote.
-	diskIsIdle := !h.forcing && len(h.store.forcing) == 0
+	diskIsIdle := !h.syncing && len(h.store.syncing) == 0
 	switch {
 	case waits && diskIsIdle:
-		h.force()
+		h.sync()
 	case h.fresh:
 		h.include()
 		h.fresh, h.included, h.begun = false, true, h.store.begun
 	default:
 		h.included = waits
 	}
-	h.wind()
+	h.arm()
 }
 
-// force makes the whole history durable, on a goroutine of the storage. The process learns of a failure by
+// sync makes the whole history durable, on a goroutine of the storage. The process learns of a failure by
 // the storage's Failed.
-func (h *historySync) force() {
+func (h *HistorySync) sync() {
 	h.include()
-	h.fresh, h.included, h.forcing = false, false, true
+	h.fresh, h.included, h.syncing = false, false, true
 	h.store.log.Force(func(error) {
-		h.store.post(func() { h.forcing = false })
+		h.store.post(func() { h.syncing = false })
 	})
 }

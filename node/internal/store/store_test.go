@@ -1,4 +1,4 @@
-package node
+package store
 
 import (
 	"errors"
@@ -11,11 +11,10 @@ import (
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
-	"paxon/seasons"
 	"paxon/wire"
 )
 
-// disk is a forced log whose fsyncs end when the test says so.
+// disk is a write-ahead log whose fsyncs end when the test says so.
 type disk struct {
 	puts       int
 	forgets    []uint64
@@ -64,7 +63,7 @@ func (d *disk) StoredValues(space byte, yield func(key uint64, rec, value []byte
 
 type record struct{ N uint64 }
 
-func newTestStore(t *testing.T) (s *store, d *disk, now *time.Time, run func()) {
+func newTestStore(t *testing.T) (s *Store, d *disk, now *time.Time, run func()) {
 	t.Helper()
 	codec, err := wire.New(wire.Vmihailenco, record{}, register.Copy{})
 	require.NoError(t, err)
@@ -81,7 +80,7 @@ func newTestStore(t *testing.T) (s *store, d *disk, now *time.Time, run func()) 
 		}
 		posted = nil
 	}
-	return newStore(d, codec, post, func() time.Time { return *now }), d, now, run
+	return New(d, codec, post, func() time.Time { return *now }), d, now, run
 }
 
 func TestATurnIsForcedOnce(t *testing.T) {
@@ -92,11 +91,11 @@ func TestATurnIsForcedOnce(t *testing.T) {
 	s.Put(1, 2, record{2}, nil)
 	s.Put(2, 3, record{3}, note(3))
 	require.Empty(t, d.forces)
-	require.False(t, s.force(false))
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
+	require.False(t, s.Sync(false))
 	require.Len(t, d.forces, 1)
 	s.Put(1, 4, record{4}, note(4))
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	require.Len(t, d.forces, 2, "the loop does not wait for the first")
 	d.forces[0](nil)
 	require.Empty(t, done, "it is the loop that calls done")
@@ -111,7 +110,7 @@ func TestATurnIsForcedOnce(t *testing.T) {
 func TestForgettingNeedsNoForce(t *testing.T) {
 	s, d, _, _ := newTestStore(t)
 	s.Forget(1, 9)
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	require.Equal(t, []uint64{9}, d.forgets)
 	require.Empty(t, d.forces)
 }
@@ -119,51 +118,51 @@ func TestForgettingNeedsNoForce(t *testing.T) {
 func TestNothingIsAcknowledgedAfterAFailure(t *testing.T) {
 	s, d, _, run := newTestStore(t)
 	s.Put(1, 1, record{1}, func() { t.Error("it is acknowledged") })
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	d.forces[0](errors.New("no space"))
 	run()
 }
 
 func TestADiskWithoutProgressIsNotHealthy(t *testing.T) {
 	s, d, now, run := newTestStore(t)
-	require.True(t, s.healthy())
+	require.True(t, s.Healthy())
 	*now = now.Add(time.Hour)
-	require.True(t, s.healthy(), "there is nothing to force")
+	require.True(t, s.Healthy(), "there is nothing to force")
 	s.Put(1, 1, record{1}, nil)
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	*now = now.Add(maxStandstill - 1)
-	require.True(t, s.healthy())
+	require.True(t, s.Healthy())
 	s.Put(1, 2, record{2}, nil)
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	*now = now.Add(1)
-	require.False(t, s.healthy())
+	require.False(t, s.Healthy())
 	d.forces[0](nil)
 	run()
-	require.True(t, s.healthy(), "the first force has ended")
+	require.True(t, s.Healthy(), "the first force has ended")
 	*now = now.Add(2 * maxStandstill)
-	require.False(t, s.healthy())
+	require.False(t, s.Healthy())
 	d.forces[1](nil)
 	run()
-	require.True(t, s.healthy())
+	require.True(t, s.Healthy())
 }
 
 func TestADiskIsBehindAboveABound(t *testing.T) {
 	s, d, _, _ := newTestStore(t)
-	d.backlog = maxBacklog
-	require.False(t, s.behind())
+	d.backlog = MaxBacklog
+	require.False(t, s.Behind())
 	d.backlog++
-	require.True(t, s.behind())
+	require.True(t, s.Behind())
 }
 
 func TestALongFsyncIsHealthyWhileTheDiskTakesPieces(t *testing.T) {
 	s, d, now, _ := newTestStore(t)
 	s.Put(1, 1, record{1}, nil)
-	require.False(t, s.force(false))
+	require.False(t, s.Sync(false))
 	*now = now.Add(time.Hour)
 	d.standstill = maxStandstill - 1
-	require.True(t, s.healthy())
+	require.True(t, s.Healthy())
 	d.standstill = maxStandstill
-	require.False(t, s.healthy())
+	require.False(t, s.Healthy())
 }
 
 func TestADiskThatTheClusterOutrunsDoesNotKeepUp(t *testing.T) {
@@ -173,19 +172,19 @@ func TestADiskThatTheClusterOutrunsDoesNotKeepUp(t *testing.T) {
 	for i, pause := range []time.Duration{0, joiningTime - 1, maxStandstill} {
 		*now = now.Add(pause)
 		s.Put(storage.BatchSpace, uint64(i+1), register.Copy{Value: batch}, nil)
-		require.False(t, s.force(false))
+		require.False(t, s.Sync(false))
 	}
-	s.deliver(1, batch)
-	s.deliver(2, batch)
-	require.True(t, s.keepsUp(), "the disk may have written both values")
-	s.deliver(3, batch)
-	require.False(t, s.keepsUp())
-	require.True(t, s.healthy())
+	s.Deliver(1, batch)
+	s.Deliver(2, batch)
+	require.True(t, s.KeepsUp(), "the disk may have written both values")
+	s.Deliver(3, batch)
+	require.False(t, s.KeepsUp())
+	require.True(t, s.Healthy())
 	d.forces[0](nil)
 	run()
 	*now = now.Add(maxStandstill)
-	s.deliver(4, batch)
-	require.True(t, s.keepsUp(), "a batch without a vote of this process says nothing about its disk")
+	s.Deliver(4, batch)
+	require.True(t, s.KeepsUp(), "a batch without a vote of this process says nothing about its disk")
 }
 
 func TestATrialLastsFromAPromptDecisionUntilItIsInVain(t *testing.T) {
@@ -200,18 +199,18 @@ func TestATrialLastsFromAPromptDecisionUntilItIsInVain(t *testing.T) {
 		t.Helper()
 		instance++
 		s.Put(storage.BatchSpace, instance, register.Copy{Value: batch}, nil)
-		require.False(t, s.force(false))
+		require.False(t, s.Sync(false))
 		*now = now.Add(fsync)
-		require.True(t, s.healthy())
-		silent = !s.keepsUp()
+		require.True(t, s.Healthy())
+		silent = !s.KeepsUp()
 		if untilDecision == before {
-			s.deliver(instance, batch)
+			s.Deliver(instance, batch)
 		}
 		d.forces[len(d.forces)-1](nil)
 		run()
 		if untilDecision != before {
 			*now = now.Add(untilDecision)
-			s.deliver(instance, batch)
+			s.Deliver(instance, batch)
 		}
 		return silent
 	}
@@ -231,15 +230,16 @@ func TestATrialLastsFromAPromptDecisionUntilItIsInVain(t *testing.T) {
 	require.False(t, write(long, 0), "only a leader begins a trial")
 	require.True(t, write(long, 0))
 
-	s.trial.peerConnected(*now)
+	s.PeerConnected()
 	require.False(t, write(long, 0))
 	require.True(t, write(long, 0), "a peer has connected in the pause")
 	require.False(t, write(long, 0))
 	require.False(t, write(long, 0), "the next pause holds")
 
-	s.trial.peerConnected(*now)
+	s.PeerConnected()
 	require.False(t, write(long, 0))
-	s.trial.peerConnected(now.Add(long / 2))
+	s.PeerConnected()
+	s.trial.joined = now.Add(long / 2)
 	require.True(t, write(long, 0))
 	require.False(t, write(long, 0))
 	require.True(t, write(long, 0), "a peer has connected during the fsync that has ended the trial")
@@ -249,14 +249,12 @@ func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
 	s, d, _, _ := newTestStore(t)
 	requireLeftOut := func(bytes int) {
 		t.Helper()
-		d.backlog = maxBacklog + bytes
-		require.False(t, s.behind())
+		d.backlog = MaxBacklog + bytes
+		require.False(t, s.Behind())
 		d.backlog++
-		require.True(t, s.behind())
+		require.True(t, s.Behind())
 	}
-	(&loop{store: s}).setLimits(seasons.DefaultOptions().Limits)
-	require.EqualValues(t, 40<<20, s.windowBytes)
-	s.windowBytes = 250
+	s.WindowBytes = 250
 	batch := make(register.Value, 100)
 	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
 	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
@@ -299,36 +297,36 @@ func TestALittleIsForcedAtOnce(t *testing.T) {
 	done := 0
 	put := func() { s.Put(1, 1, record{1}, func() { done++ }) }
 	put()
-	require.False(t, s.force(false), "the loop is busy")
+	require.False(t, s.Sync(false), "the loop is busy")
 	d.forces[0](nil)
 	run()
 	require.Equal(t, 1, done)
 
 	put()
-	require.True(t, s.force(true))
+	require.True(t, s.Sync(true))
 	require.Equal(t, 2, done)
-	require.False(t, s.force(true), "nothing is left")
+	require.False(t, s.Sync(true), "nothing is left")
 
 	d.now = false // Another fsync runs.
 	put()
-	require.False(t, s.force(true))
+	require.False(t, s.Sync(true))
 	require.Len(t, d.forces, 2)
 
 	d.now = true
 	d.slow = true
 	put()
-	require.False(t, s.force(true), "the disk is slow")
+	require.False(t, s.Sync(true), "the disk is slow")
 	d.slow = false
-	s.put = forceNowBytes + 1
-	require.False(t, s.force(true), "it is much")
-	s.atOnce = true
+	s.put = inlineBytes + 1
+	require.False(t, s.Sync(true), "it is much")
+	s.Unforced = true
 	put()
-	require.True(t, s.force(false), "it takes no time")
+	require.True(t, s.Sync(false), "it takes no time")
 
 	d.failed = errors.New("broken")
 	before := done
 	put()
-	require.False(t, s.force(true))
+	require.False(t, s.Sync(true))
 	require.Equal(t, before, done, "nothing is acknowledged after a failure")
 }
 
@@ -336,7 +334,7 @@ func TestALittleIsForcedAtOnce(t *testing.T) {
 func TestWhatARegisterHoldsIsStored(t *testing.T) {
 	codec, err := wire.New(wire.Vmihailenco, register.Copy{})
 	require.NoError(t, err)
-	s := newStore(&disk{stored: map[byte][]byte{}}, codec, nil, time.Now)
+	s := New(&disk{stored: map[byte][]byte{}}, codec, nil, time.Now)
 	batch := register.Value("batch")
 	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
 	s.Put(storage.BatchSpace, 2, register.Copy{Value: batch}, nil)
@@ -359,15 +357,15 @@ func TestWhatARegisterHoldsIsStored(t *testing.T) {
 }
 
 // stallFsync lets an fsync take a time, and reports whether the disk has counted as healthy at its end.
-func stallFsync(t *testing.T, s *store, d *disk, now *time.Time, took time.Duration) (healthy bool) {
+func stallFsync(t *testing.T, s *Store, d *disk, now *time.Time, took time.Duration) (healthy bool) {
 	t.Helper()
 	const joined = 50 // One fsync of the disk ends so many of the store.
 	for range joined {
 		s.Put(1, 1, record{1}, nil)
-		require.False(t, s.force(false))
+		require.False(t, s.Sync(false))
 	}
 	*now = now.Add(took)
-	healthy = s.keepsUp()
+	healthy = s.KeepsUp()
 	for range joined {
 		s.completed()
 	}

@@ -1,6 +1,6 @@
 //go:build long
 
-package node
+package store
 
 import (
 	"testing"
@@ -9,12 +9,12 @@ import (
 )
 
 // losingAmendments is a planted bug: the short record is lost.
-type losingAmendments struct{ forcedLog }
+type losingAmendments struct{ WAL }
 
 func (losingAmendments) Amend(byte, uint64, []byte, []byte) {}
 
 func TestTheMapNoticesALostAmendment(t *testing.T) {
-	err := compareWithMap(t, 1, 3, func(log forcedLog) forcedLog { return losingAmendments{log} })
+	err := compareWithMap(t, 1, 3, func(log WAL) WAL { return losingAmendments{log} })
 	require.ErrorContains(t, err, "a put is lost")
 }
 

@@ -1,4 +1,4 @@
-package node
+package loop
 
 import (
 	"testing"
@@ -29,14 +29,14 @@ func (s *sent) Flush() { s.flushes++ }
 
 func TestADecisionIsDelayed(t *testing.T) {
 	links := &sent{}
-	n := newNetwork(1, []process.ID{1, 2}, links)
+	n := NewNetwork(1, []process.ID{1, 2}, links)
 	decision := retransmit.Packet{Body: tob.Decision{Instance: 1}}
 	n.Send(2, decision)
 	n.Send(2, packet(2))
 	require.Equal(t, []arrival{{2, decision}}, links.delayed)
 	require.Equal(t, []arrival{{2, packet(2)}}, links.packets)
 
-	n.heard(2, retransmit.Packet{Body: tob.Forward{}})
+	n.Heard(2, retransmit.Packet{Body: tob.Forward{}})
 	for range sending.AwaitedDecisions {
 		n.Send(2, decision) // It may be what p2 waits for.
 	}
@@ -48,9 +48,9 @@ func TestADecisionIsDelayed(t *testing.T) {
 // With a disk for each process, the follower that was late last time may be the first to answer now.
 func TestRequestsToALateFollowerAreNotDelayed(t *testing.T) {
 	links := &sent{}
-	n := newNetwork(1, []process.ID{1, 2, 3}, links)
+	n := NewNetwork(1, []process.ID{1, 2, 3}, links)
 	n.Send(3, retransmit.Packet{Body: tob.Decision{Instance: 1}})
-	n.heard(3, retransmit.Packet{Body: register.AckWrite{Instance: 1}})
+	n.Heard(3, retransmit.Packet{Body: register.AckWrite{Instance: 1}})
 	n.Send(3, retransmit.Packet{Body: register.Read{Instance: 2}})
 	n.Send(3, retransmit.Packet{Body: register.Write{Instance: 2}})
 	require.Len(t, links.packets, 2)
@@ -58,7 +58,7 @@ func TestRequestsToALateFollowerAreNotDelayed(t *testing.T) {
 
 func TestPacketsToItselfArriveAfterwards(t *testing.T) {
 	links := &sent{}
-	n := newNetwork(1, []process.ID{1, 2}, links)
+	n := NewNetwork(1, []process.ID{1, 2}, links)
 	n.Send(1, packet(1))
 	n.Send(2, packet(2))
 	n.Send(1, packet(3))

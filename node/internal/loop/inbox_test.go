@@ -1,4 +1,4 @@
-package node
+package loop
 
 import (
 	"sync/atomic"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/budget"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -14,7 +15,7 @@ import (
 func always() bool { return true }
 
 // begun makes an inbox whose loop has begun.
-func begun(admit func() bool) *inbox {
+func begun(admit func() bool) *Inbox {
 	in := newInbox(admit)
 	in.release()
 	return in
@@ -35,17 +36,17 @@ func TestTheInboxKeepsTheOrderOfEachPeer(t *testing.T) {
 func TestPeekNeedsAnIdleLoopWithoutMail(t *testing.T) {
 	in, seen := newInbox(always), 0
 	see := func() { seen++ }
-	require.False(t, in.peek(see), "the loop has not begun")
+	require.False(t, in.Peek(see), "the loop has not begun")
 	in.release()
-	require.True(t, in.peek(func() { require.False(t, in.peek(see), "another caller peeks") }))
-	in.post(func() {})
-	require.False(t, in.peek(see), "mail waits")
+	require.True(t, in.Peek(func() { require.False(t, in.Peek(see), "another caller peeks") }))
+	in.Post(func() {})
+	require.False(t, in.Peek(see), "mail waits")
 	require.True(t, in.take(&mail{}))
-	require.False(t, in.peek(see), "an iteration runs")
+	require.False(t, in.Peek(see), "an iteration runs")
 	in.release()
-	require.True(t, in.peek(see))
-	in.close()
-	require.False(t, in.peek(see), "the loop has ended")
+	require.True(t, in.Peek(see))
+	in.Stop()
+	require.False(t, in.Peek(see), "the loop has ended")
 	require.Equal(t, 1, seen)
 }
 
@@ -77,7 +78,7 @@ func TestAPeerWaitsUntilItsPacketsAreTaken(t *testing.T) {
 func TestTheReceiverRunsTheIteration(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		in := begun(always)
-		in.post(func() {})
+		in.Post(func() {})
 		var mine, loops mail
 		require.True(t, in.receive(1, []retransmit.Packet{packet(1)}, &mine))
 		require.Len(t, mine.packets, 1)
@@ -105,13 +106,13 @@ func TestNoPacketsAreTakenWhileTheDiskIsBehind(t *testing.T) {
 	in := begun(func() bool { return !behind.Load() })
 	var m mail
 	require.False(t, in.receive(1, []retransmit.Packet{packet(1)}, &m))
-	in.post(func() {})
+	in.Post(func() {})
 	require.True(t, in.take(&m))
 	require.Len(t, m.calls, 1)
 	require.Empty(t, m.packets)
 	in.release()
 	behind.Store(false)
-	in.post(func() {}) // The end of an fsync posts a call.
+	in.Post(func() {}) // The end of an fsync posts a call.
 	m = mail{}
 	require.True(t, in.take(&m))
 	require.Len(t, m.packets, 1)
@@ -125,11 +126,11 @@ func TestAClosedInboxEndsAllWaits(t *testing.T) {
 		taken := begun(always)
 		go func() { require.False(t, taken.take(&mail{})) }()
 		synctest.Wait()
-		in.close()
-		taken.close()
+		in.Stop()
+		taken.Stop()
 		synctest.Wait()
-		require.False(t, in.post(func() {}))
-		require.False(t, in.submit(&submission{}))
+		require.False(t, in.Post(func() {}))
+		require.False(t, in.Submit(Call(nil)))
 		require.False(t, in.receive(process.ID(1), []retransmit.Packet{packet(3)}, &mail{}))
 		in.release()
 		require.False(t, in.take(&mail{}))
@@ -146,20 +147,13 @@ func TestTheLoopOutlastsTheLastIteration(t *testing.T) {
 			require.False(t, in.take(&mail{}))
 			ended = true
 		}()
-		in.close()
+		in.Stop()
 		synctest.Wait()
 		require.False(t, ended)
 		in.release()
 		synctest.Wait()
 		require.True(t, ended)
 	})
-}
-
-func TestBuffersOfALargeIterationAreNotKept(t *testing.T) {
-	require.Nil(t, emptied(make([]func(), keptMail+1)))
-	kept := []func(){func() {}}
-	require.Empty(t, emptied(kept))
-	require.Nil(t, kept[0], "the old element can be garbage-collected")
 }
 
 func TestArrivingBytesKeepTheirPlaceAndNeverWait(t *testing.T) {
@@ -174,6 +168,13 @@ func TestArrivingBytesKeepTheirPlaceAndNeverWait(t *testing.T) {
 	}
 	in.release()
 	require.True(t, in.take(&m))
-	bytes := arrival{2, retransmit.Packet{Body: incomplete{}}}
+	bytes := arrival{2, retransmit.Packet{Body: Incomplete{}}}
 	require.Equal(t, []arrival{bytes, {2, packet(1)}, bytes}, m.packets)
+}
+
+func TestBuffersOfALargeIterationAreNotKept(t *testing.T) {
+	require.Nil(t, budget.Emptied(make([]func(), 1<<14+1)))
+	kept := []func(){func() {}}
+	require.Empty(t, budget.Emptied(kept))
+	require.Nil(t, kept[0], "the old element can be garbage-collected")
 }

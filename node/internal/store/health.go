@@ -1,29 +1,11 @@
-package node
+package store
 
 import "time"
 
-// The disks of a cluster are usually equal, so a burst keeps all of them busy at once. That must seldom cause
-// an election. So a process is unhealthy only once an fsync has waited maxStandstill without progress. The
-// log is written in pieces of 256 KiB, and each piece that the disk takes is progress. For a file in the page
-// cache, Linux's sync_file_range shows the pieces. An fsync that shows no progress for so long counts as a
-// hang. If it ends after all, that suspicion was wrong, and the limit grows (stalls).
-//
-// A leader whose disk alone is slow is replaced, and a follower with such a disk falls silent likewise:
-//
-//   - Under a heavy load it reaches maxBacklog, takes no packets, and so answers no probes (behind).
-//   - Under a light load the others decide a value that its disk has not even begun. A long fsync then stops
-//     its heartbeats, although the process stays healthy (keepsUp).
-//
-// A leader stays if its disk ends each value before the next one comes. That does no harm where the others
-// can decide without that disk. The remaining variants need a trial.
-//
-// These rules avoid elections, and loggedValues lets an election end on a slow disk. Both are needed, because
-// a leader can die during a burst.
-
 const (
-	// maxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
+	// MaxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
 	// that the loop takes no more packets. A fast disk writes about so much in a tenth of a second.
-	maxBacklog = 16 << 20
+	MaxBacklog = 16 << 20
 	// maxStandstill is how long an fsync may wait without progress of the disk, in a healthy process.
 	maxStandstill = 3 * time.Second
 	// longestStall bounds what that limit learns from a wrong suspicion. It grows to a minute at most.
@@ -60,44 +42,47 @@ func (s *stalls) ended(now func() time.Time) {
 }
 
 // beginWait notes that another fsync is the oldest one.
-func (s *store) beginWait() {
+func (s *Store) beginWait() {
 	s.progress = s.now()
 	s.covered = s.values.highest
 	s.outrun = false
 }
 
 // waited is how long the oldest fsync in progress has been the oldest, and 0 without one.
-func (s *store) waited() time.Duration {
-	if len(s.forcing) == 0 {
+func (s *Store) waited() time.Duration {
+	if len(s.syncing) == 0 {
 		return 0
 	}
 	return s.now().Sub(s.progress)
 }
 
-// healthy says whether the disk makes progress. An fsync may take any time while the disk takes piece after
+// Healthy says whether the disk makes progress. An fsync may take any time while the disk takes piece after
 // piece. Equal disks are busy together, so a limit on that time would fail all processes at once.
-func (s *store) healthy() bool {
+func (s *Store) Healthy() bool {
+	if s == nil {
+		return true
+	}
 	stall := min(s.waited(), s.log.Standstill())
 	s.stalls.present = max(s.stalls.present, stall)
 	return stall < maxStandstill || stall < 2*s.stalls.remembered(s.now())
 }
 
-// keepsUp says whether the process should send heartbeats. Progress excuses a long fsync only until the
+// KeepsUp says whether the process should send heartbeats. Progress excuses a long fsync only until the
 // others decide a value that this disk has not begun. This disk alone is slow then. The process must not
 // lead, because the leaders of some variants wait for their own disk. Progress excuses no fsync on trial.
 // Earlier stalls excuse neither, so a leader whose disk alone is slow is always replaced equally soon.
-func (s *store) keepsUp() bool {
+func (s *Store) KeepsUp() bool {
 	mustBeQuick := s.outrun || s.trial.on
-	return s.healthy() && (!mustBeQuick || s.waited() < maxStandstill)
+	return s.Healthy() && (!mustBeQuick || s.waited() < maxStandstill)
 }
 
-// behind says whether the loop must take no more packets, because the disk lags behind the cluster. The inbox
+// Behind says whether the loop must take no more packets, because the disk lags behind the cluster. The inbox
 // calls it between two iterations of the loop.
 //
 // A process that takes no packets hears no heartbeats. So the values of open instances do not count: the
 // cluster waits for them, and memory holds them anyway. A process that does not deliver, such as an
 // auxiliary, sees no instance end. So at most one window is left out.
-func (s *store) behind() bool {
-	open := min(int64(s.values.openBytes), s.windowBytes)
-	return int64(s.log.Backlog())-open > maxBacklog
+func (s *Store) Behind() bool {
+	open := min(int64(s.values.openBytes), s.WindowBytes)
+	return int64(s.log.Backlog())-open > MaxBacklog
 }

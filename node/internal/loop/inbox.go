@@ -1,4 +1,4 @@
-package node
+package loop
 
 import (
 	"sync"
@@ -24,10 +24,13 @@ const (
 	loopClosed
 )
 
-// inbox is the mail for the event loop, and the lock of the loop: one goroutine at a time runs an iteration.
+// Inbox is the mail for the event loop, and the lock of the loop: one goroutine at a time runs an iteration.
 // That is the loop's own goroutine or, to save a goroutine switch, one that has received packets or runs a
 // timer. All methods are safe for concurrent use.
-type inbox struct {
+type Inbox struct {
+	// Callers holds requests back until the blocking broadcasts that were answered have woken.
+	Callers wait.Gate
+
 	// admit says whether the loop may take packets now. When its answer changes to true, a call must be
 	// posted.
 	admit func() bool
@@ -37,25 +40,30 @@ type inbox struct {
 	taken  sync.Cond // Signals the readers of peers: their packets were taken.
 	mail   mail
 	queued map[process.ID]bool // Peers that have packets in mail.
-	begun  map[process.ID]bool // Peers whose last packet in mail is an incomplete.
+	begun  map[process.ID]bool // Peers whose last packet in mail is an Incomplete.
 	state  loopState
-	gate   wait.Gate  // Of the blocking broadcasts.
 	crowd  wait.Crowd // Of the other requests, whose callers sleep where the process cannot count them.
 }
 
 // mail is the work for one iteration of the loop.
 type mail struct {
-	calls       []func()
-	packets     []arrival
-	submissions []submitted
+	calls    []func()
+	packets  []arrival
+	requests []Request
 }
 
 func (m *mail) empty() bool {
-	return len(m.packets) == 0 && len(m.calls) == 0 && len(m.submissions) == 0
+	return len(m.packets) == 0 && len(m.calls) == 0 && len(m.requests) == 0
 }
 
-// submitted is a request of this program. It begins on the loop.
-type submitted interface{ begin() }
+// Request is a request of this program. It begins on the loop.
+type Request interface{ Begin() }
+
+// Call is a Request that is a function of a layer, such as a machine.
+type Call func()
+
+// Begin implements Request.
+func (c Call) Begin() { c() }
 
 // arrival is a packet and the peer that has sent it.
 type arrival struct {
@@ -63,14 +71,11 @@ type arrival struct {
 	packet retransmit.Packet
 }
 
-// keptMail is the capacity up to which the buffers of an iteration are used again.
-const keptMail = 1 << 14
-
 // newInbox makes an inbox whose mail waits for the first call of release.
-func newInbox(admit func() bool) *inbox {
-	in := &inbox{admit: admit, queued: map[process.ID]bool{}, begun: map[process.ID]bool{}}
+func newInbox(admit func() bool) *Inbox {
+	in := &Inbox{admit: admit, queued: map[process.ID]bool{}, begun: map[process.ID]bool{}}
 	in.wake.L, in.taken.L = &in.mu, &in.mu
-	in.gate.Opened = func() {
+	in.Callers.Opened = func() {
 		in.mu.Lock()
 		defer in.mu.Unlock()
 		if in.requested() {
@@ -81,14 +86,14 @@ func newInbox(admit func() bool) *inbox {
 }
 
 // requested reports whether the loop may take requests now. It is called with the lock held.
-func (in *inbox) requested() bool { return len(in.mail.submissions) > 0 && in.gate.Open() }
+func (in *Inbox) requested() bool { return len(in.mail.requests) > 0 && in.Callers.Open() }
 
 // isClosed is called with the lock held.
-func (in *inbox) isClosed() bool { return in.state >= loopClosing }
+func (in *Inbox) isClosed() bool { return in.state >= loopClosing }
 
-// post makes the loop run a call in its next iteration. It returns false if the inbox is closed. There is no
+// Post makes the loop run a call in its next iteration. It returns false if the inbox is closed. There is no
 // limit here: each caller bounds its own posts.
-func (in *inbox) post(call func()) (posted bool) {
+func (in *Inbox) Post(call func()) (posted bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
@@ -99,8 +104,8 @@ func (in *inbox) post(call func()) (posted bool) {
 	return true
 }
 
-// call is post for a caller that can run the iteration itself. It returns true as receive does.
-func (in *inbox) call(call func(), m *mail) (taken bool) {
+// call is Post for a caller that can run the iteration itself. It returns true as receive does.
+func (in *Inbox) call(call func(), m *mail) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
@@ -110,36 +115,46 @@ func (in *inbox) call(call func(), m *mail) (taken bool) {
 	return in.tryTake(m)
 }
 
-// submit makes a request begin in the next iteration. It returns false if the inbox is closed.
-func (in *inbox) submit(s submitted) (taken bool) {
-	in.mu.Lock()
-	defer in.mu.Unlock()
-	if in.isClosed() {
+// Submit makes a request begin in the next iteration. It returns false if the inbox is closed.
+func (in *Inbox) Submit(s Request) (taken bool) {
+	if !in.Enter(false) {
 		return false
 	}
-	in.crowd.Came()
-	in.add(s)
+	defer in.Leave()
+	in.Add(s)
 	return true
 }
 
-// last returns the newest request that waits, or nil. It is called with the lock held.
-func (in *inbox) last() submitted {
-	if n := len(in.mail.submissions); n > 0 {
-		return in.mail.submissions[n-1]
+// Enter locks the inbox for a caller that adds a request, or joins one that waits. Blocking says that it is
+// one of Callers. Enter returns false, without the lock, if the inbox is closed.
+func (in *Inbox) Enter(blocking bool) (entered bool) {
+	in.mu.Lock()
+	if in.isClosed() {
+		in.mu.Unlock()
+		return false
 	}
-	return nil
+	if !blocking {
+		in.crowd.Came()
+	}
+	return true
 }
 
-// add appends a request. It is called with the lock held.
-func (in *inbox) add(s submitted) {
-	in.mail.submissions = append(in.mail.submissions, s)
-	if in.gate.Open() {
+// Leave unlocks the inbox.
+func (in *Inbox) Leave() { in.mu.Unlock() }
+
+// Requests returns those that wait, the oldest first. It is called between Enter and Leave.
+func (in *Inbox) Requests() []Request { return in.mail.requests }
+
+// Add appends a request. It is called between Enter and Leave.
+func (in *Inbox) Add(s Request) {
+	in.mail.requests = append(in.mail.requests, s)
+	if in.Callers.Open() {
 		in.alert()
 	}
 }
 
 // alert wakes the loop's goroutine. During an iteration there is no need: release does so.
-func (in *inbox) alert() {
+func (in *Inbox) alert() {
 	if in.state == loopIdle {
 		in.wake.Signal()
 	}
@@ -148,7 +163,7 @@ func (in *inbox) alert() {
 // receive adds packets of a peer. It blocks while earlier ones of that peer wait, which is the backpressure
 // on the peer. It drops the packets if the inbox is closed. If it returns true, the caller has all mail, in
 // exchange for the empty buffers in m. It must then run an iteration, and call release.
-func (in *inbox) receive(from process.ID, batch []retransmit.Packet, m *mail) (taken bool) {
+func (in *Inbox) receive(from process.ID, batch []retransmit.Packet, m *mail) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	for in.queued[from] && !in.isClosed() {
@@ -165,23 +180,23 @@ func (in *inbox) receive(from process.ID, batch []retransmit.Packet, m *mail) (t
 	return in.tryTake(m)
 }
 
-// arriving adds an incomplete behind the packets of a peer, unless one is there. It returns true as receive
+// arriving adds an Incomplete behind the packets of a peer, unless one is there. It returns true as receive
 // does, and never blocks: the reader must go on with the packet while the loop is busy.
-func (in *inbox) arriving(from process.ID, m *mail) (taken bool) {
+func (in *Inbox) arriving(from process.ID, m *mail) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() || in.begun[from] {
 		return false
 	}
 	in.begun[from] = true
-	in.mail.packets = append(in.mail.packets, arrival{from, retransmit.Packet{Body: incomplete{}}})
+	in.mail.packets = append(in.mail.packets, arrival{from, retransmit.Packet{Body: Incomplete{}}})
 	return in.tryTake(m)
 }
 
 // take is for the loop's own goroutine. It waits until there is mail and no iteration runs, and exchanges the
 // mail for the empty buffers in m. The caller must then run an iteration, and call release. Take returns
 // false once the inbox is closed and the last iteration has ended.
-func (in *inbox) take(m *mail) (open bool) {
+func (in *Inbox) take(m *mail) (open bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	for in.state != loopClosed {
@@ -199,7 +214,7 @@ func (in *inbox) take(m *mail) (open bool) {
 }
 
 // tryTake takes the mail if there is some and no iteration runs.
-func (in *inbox) tryTake(m *mail) bool {
+func (in *Inbox) tryTake(m *mail) bool {
 	if in.state != loopIdle {
 		return false
 	}
@@ -214,7 +229,7 @@ func (in *inbox) tryTake(m *mail) bool {
 
 // release ends an iteration. It wakes the loop's own goroutine only for mail that has come meanwhile, because
 // that takes a system call and a thread, which other processes on the machine may need.
-func (in *inbox) release() {
+func (in *Inbox) release() {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
@@ -227,8 +242,8 @@ func (in *inbox) release() {
 	}
 }
 
-// peek calls see if the loop is idle and has no mail. No iteration begins meanwhile. Peek never waits.
-func (in *inbox) peek(see func()) (called bool) {
+// Peek calls see if the loop is idle and has no mail. No iteration begins meanwhile. Peek never waits.
+func (in *Inbox) Peek(see func()) (called bool) {
 	if !in.mu.TryLock() {
 		return false
 	}
@@ -241,17 +256,17 @@ func (in *inbox) peek(see func()) (called bool) {
 }
 
 // quiet says that no mail has come since the last was taken.
-func (in *inbox) quiet() bool {
+func (in *Inbox) quiet() bool {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	return in.mail.empty()
 }
 
-func (in *inbox) swap(m *mail, packets bool) {
+func (in *Inbox) swap(m *mail, packets bool) {
 	m.calls, in.mail.calls = in.mail.calls, m.calls
 	if in.requested() {
 		in.crowd.Taken()
-		m.submissions, in.mail.submissions = in.mail.submissions, m.submissions
+		m.requests, in.mail.requests = in.mail.requests, m.requests
 	}
 	if packets {
 		m.packets, in.mail.packets = in.mail.packets, m.packets
@@ -261,8 +276,8 @@ func (in *inbox) swap(m *mail, packets bool) {
 	}
 }
 
-// close drops all mail, now and later, and ends the waits of take and receive.
-func (in *inbox) close() {
+// Stop drops all mail, now and later, and ends the waits of take and receive.
+func (in *Inbox) Stop() {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	in.mail = mail{}
@@ -275,13 +290,4 @@ func (in *inbox) close() {
 	}
 	in.wake.Broadcast()
 	in.taken.Broadcast()
-}
-
-// emptied returns s without elements, to be used again, and lets the collector have what they point to.
-func emptied[T any](s []T) []T {
-	if cap(s) > keptMail {
-		return nil
-	}
-	clear(s)
-	return s[:0]
 }

@@ -1,4 +1,4 @@
-package node
+package store
 
 import (
 	"bytes"
@@ -18,7 +18,7 @@ import (
 
 // realStore is a store on the real storage, after the recovery of its registers.
 type realStore struct {
-	*store
+	*Store
 	storage *storage.Storage
 	found   map[uint64]process.Record
 }
@@ -33,7 +33,7 @@ func openRealStore(t *testing.T, fs vfs.FS) realStore {
 	id := storage.Identity{Cluster: "test", Process: 1, Variant: "paxos"}
 	log, err := storage.Open("p1", id, storage.Options{FS: fs, SegmentBytes: realSegment})
 	require.NoError(t, err)
-	s := realStore{newStore(log, codec, nil, time.Now), log, map[uint64]process.Record{}}
+	s := realStore{New(log, codec, nil, time.Now), log, map[uint64]process.Record{}}
 	s.Stored(storage.BatchSpace, func(key uint64, r process.Record) bool {
 		s.found[key] = r
 		return true

@@ -1,4 +1,4 @@
-package node
+package store
 
 import (
 	"slices"
@@ -61,11 +61,12 @@ func (t *trial) afterLongFsync(now time.Time, took time.Duration, overtaken bool
 	}
 }
 
-// peerConnected ends the pause. Without that peer, the others may have lacked a quorum to overtake with.
-func (t *trial) peerConnected(now time.Time) {
-	t.joined = now
-	t.next = time.Time{}
-}
+// EnableTrials is for a variant that needs them. The function reports whether this process leads.
+func (s *Store) EnableTrials(leads func() bool) { s.trial.leads = leads }
+
+// PeerConnected ends the pause of the trials. Without that peer, the others may have lacked a quorum to
+// overtake with.
+func (s *Store) PeerConnected() { s.trial.joined, s.trial.next = s.now(), time.Time{} }
 
 // delivered notes the delivery of an instance. The time is read only if it matters.
 func (t *trial) delivered(instance uint64, now func() time.Time) {
@@ -79,13 +80,13 @@ func (t *trial) delivered(instance uint64, now func() time.Time) {
 }
 
 // watchForTrial queues a callback for the next fsync, ahead of those of the parts. It updates trial.durable.
-func (s *store) watchForTrial() {
+func (s *Store) watchForTrial() {
 	highest := s.values.highest
 	s.dones = slices.Insert(s.dones, 0, func() { s.trial.durable = highest })
 }
 
 // endWait tells the trial that the oldest fsync completes.
-func (s *store) endWait() {
+func (s *Store) endWait() {
 	if took := s.waited(); took >= maxStandstill {
 		overtaken := s.values.delivered >= s.covered
 		s.trial.afterLongFsync(s.now(), took, overtaken)

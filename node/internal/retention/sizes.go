@@ -1,4 +1,4 @@
-package node
+package retention
 
 import (
 	"slices"
@@ -23,8 +23,8 @@ type sample struct {
 // maxSamples bounds the samples. Beyond it, their distance grows to about a thousandth of the history.
 const maxSamples = 4096
 
-// add counts the batch of an instance.
-func (s *sizes) add(l register.Instance, bytes int) {
+// Add counts the batch of an instance.
+func (s *sizes) Add(l register.Instance, bytes int) {
 	if len(s.samples) == 0 {
 		s.samples = append(s.samples, sample{l, s.total})
 	}
@@ -80,38 +80,33 @@ func (s *sizes) newest(bytes int64) register.Instance {
 	return s.samples[i-1].next
 }
 
-// measure gives the retention the sizes of the instances below next, which are from before the start. It runs
-// beside the event loop, because a long history takes a while. It ends when the process stops.
-func (n *Node) measure(next register.Instance, step int64) {
-	older := sizes{step: step}
-	for l, _ := n.Bounds(); l < next; {
-		lengths, err := n.batchSizes(l)
+// Reset forgets all sizes, because the history begins anew.
+func (s *sizes) Reset() { s.samples = nil }
+
+// Measure counts the instances below next, which are from before the start. It runs beside the event loop,
+// because a long history takes a while, and posts its result. It reads by the methods Bounds and Sizes of
+// the storage's history, and ends with the first error.
+func (r *Retention) Measure(
+	next register.Instance, bounds func() (first, next register.Instance),
+	lengthsFrom func(register.Instance) ([]int, error), post func(call func()) bool,
+) error {
+	older := sizes{step: r.step}
+	for l, _ := bounds(); l < next; {
+		lengths, err := lengthsFrom(l)
 		if err != nil {
-			if n.Err() == nil {
-				n.log.WithError(err).Error("the history from before the start counts as 0 bytes")
-			}
-			return
+			return err
 		}
 		for _, bytes := range lengths[:min(register.Instance(len(lengths)), next-l)] {
-			older.add(l, bytes)
+			older.Add(l, bytes)
 			l++
 		}
-		first, _ := n.Bounds()
+		first, _ := bounds()
 		l = max(l, first)
 	}
-	n.inbox.post(func() {
-		n.loop.retention.prepend(older)
-		n.loop.retention.measured = true
-		n.loop.retention.review()
+	post(func() {
+		r.prepend(older)
+		r.measured = true
+		r.Review()
 	})
-}
-
-// batchSizes is Sizes of the storage's history, while the process runs.
-func (n *Node) batchSizes(from register.Instance) ([]int, error) {
-	n.reading.RLock()
-	defer n.reading.RUnlock()
-	if err := n.Err(); err != nil {
-		return nil, err
-	}
-	return n.storage.History.Sizes(from)
+	return nil
 }

@@ -1,6 +1,6 @@
 //go:build hunt
 
-package node
+package store
 
 import (
 	"testing"

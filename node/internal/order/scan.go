@@ -1,11 +1,9 @@
-package node
+package order
 
 import (
 	"cmp"
 	"io"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/durable"
 	"paxon/internal/wait"
@@ -26,76 +24,75 @@ const (
 func weight(batch register.Value) int { return len(batch) + 256 }
 
 // saveEvery is after how much weight the file is written again: that of a log file, or more.
-func (o *order) saveEvery() int {
-	return max(int(cmp.Or(o.node.config.Storage.SegmentBytes, 64<<20)), 4*digest.MaxStored)
+func (o *Checker) saveEvery() int {
+	return max(int(cmp.Or(o.SegmentBytes, 64<<20)), 4*digest.MaxStored)
 }
 
-// forced returns the callback for an fsync of the history that begins now. It calls done, and writes the file
-// if that is due. A ledger that lacks the beginning of the history is not written.
-func (o *order) forced(done func()) func() {
-	n, ledger := o.node, &o.comparison.Ledger
-	if first, _ := n.Bounds(); o.unsaved < o.saveEvery() || ledger.Has().From > first || n.loop.store == nil {
+// Syncing returns the callback for an fsync of the history that begins now. It calls done, and writes the
+// file if that is due. A ledger that lacks the beginning of the history is not written.
+func (o *Checker) Syncing(done func()) func() {
+	ledger := &o.comparison.Ledger
+	if first, _ := o.Bounds(); o.unsaved < o.saveEvery() || ledger.Has().From > first || !o.Recovers {
 		return done
 	}
-	stored := ledger.Stored(n.storage.Directory())
+	stored := ledger.Stored(o.Directory)
 	o.unsaved = 0
 	return func() {
-		n.watcher.Go(func() { o.save(stored) })
+		o.Go(func() { o.save(stored) })
 		done()
 	}
 }
 
 // save writes the file, unless it is being written. It runs beside the event loop.
-func (o *order) save(stored []byte) {
+func (o *Checker) save(stored []byte) {
 	if o.saving.Swap(true) {
 		return
 	}
 	defer o.saving.Store(false)
-	fs, path := o.node.home.path(digestsName)
-	if err := durable.Replace(fs, path, stored); err != nil {
-		o.node.log.WithError(err).Warn("the digests are not saved: the next start reads more of the history")
+	path := o.FS.PathJoin(o.Dir, digestsName)
+	if err := durable.Replace(o.FS, path, stored); err != nil {
+		o.Log.WithError(err).Warn("the digests are not saved: the next start reads more of the history")
 	}
 }
 
 // load returns the ledger in the file if it is one of the history below next, or else an empty one.
-func (o *order) load(next register.Instance) digest.Ledger {
-	n := o.node
-	fs, path := n.config.path(digestsName)
-	f, err := fs.Open(path)
+func (o *Checker) load(next register.Instance) digest.Ledger {
+	path := o.FS.PathJoin(o.Dir, digestsName)
+	f, err := o.FS.Open(path)
 	if err != nil {
 		return digest.Ledger{}
 	}
 	stored, _ := io.ReadAll(io.LimitReader(f, digest.MaxStored)) // A part fails the checksum.
 	_ = f.Close()
-	ledger := digest.Load(stored, n.storage.Directory())
-	first, _ := n.Bounds()
+	ledger := digest.Load(stored, o.Directory)
+	first, _ := o.Bounds()
 	if has := ledger.Has(); has.From <= first && first < has.To && has.To <= next {
-		if last, _ := n.Batches(has.To - 1); len(last) > 0 && ledger.EndsWith(last[0]) {
+		if last, _ := o.Batches(has.To - 1); len(last) > 0 && ledger.EndsWith(last[0]) {
 			return ledger
 		}
 	}
-	n.log.WithField("file", path).Info("the saved digests do not fit the history: it is hashed again")
+	o.Log.WithField("file", path).Info("the saved digests do not fit the history: it is hashed again")
 	return digest.Ledger{}
 }
 
 // scan adds the instances below next, which are from before the start, to the comparison. It runs beside the
 // event loop, at scanRate. It ends when the process stops, and the next one goes on from what it has saved.
-func (o *order) scan(next register.Instance) {
-	n, older, unsaved := o.node, o.load(next), 0
+func (o *Checker) scan(next register.Instance) {
+	older, unsaved := o.load(next), 0
 	var pause time.Duration
 	for {
-		first, _ := n.Bounds()
+		first, _ := o.Bounds()
 		l := max(older.Has().To, first)
 		if l >= next {
 			break
 		}
-		if wait.For(n.stopped, pause) != nil {
+		if wait.For(o.Stopped, pause) != nil {
 			return
 		}
-		batches, err := n.Batches(l)
+		batches, err := o.Batches(l)
 		if err != nil {
-			if n.Err() == nil {
-				n.log.WithError(err).Warn("the history from before the start is not compared with the peers")
+			if o.Stopped.Err() == nil {
+				o.Log.WithError(err).Warn("the history from before the start is not compared with the peers")
 			}
 			return
 		}
@@ -107,17 +104,11 @@ func (o *order) scan(next register.Instance) {
 		pause = time.Duration(read) * time.Second / scanRate
 		if unsaved += read; unsaved >= o.saveEvery() {
 			unsaved = 0
-			o.save(older.Stored(n.storage.Directory()))
+			o.save(older.Stored(o.Directory))
 		}
 	}
-	n.inbox.post(func() {
+	o.Post(func() {
 		o.comparison.Prepend(&older)
 		o.unsaved += unsaved
 	})
-}
-
-// path returns where a file of the process's directory is.
-func (c Config) path(name string) (vfs.FS, string) {
-	fs := cmp.Or(c.Storage.FS, vfs.Default)
-	return fs, fs.PathJoin(c.Dir, name)
 }

@@ -1,4 +1,4 @@
-package node
+package loop
 
 import (
 	"container/heap"
@@ -10,13 +10,13 @@ import (
 // share one of Go's. Ω cancels a timer with each heartbeat, and a cancelled timer of Go's still wakes an idle
 // process.
 type clock struct {
-	post   func(call func()) // Runs the call on the loop.
-	origin time.Time
-	timers timers
-	count  uint64        // Of the timers that were set.
-	alarm  *time.Timer   // Posts ring.
-	rings  time.Duration // When the alarm rings, since origin. It is 0 if the alarm is not set.
-	riders []*timer      // Those of Beside.
+	post     func(call func()) // Runs the call on the loop.
+	origin   time.Time
+	timers   timers
+	count    uint64        // Of the timers that were set.
+	alarm    *time.Timer   // Posts expire.
+	armedFor time.Duration // When the alarm rings, since origin. It is 0 if the alarm is not set.
+	inexact  []*timer      // Those of Beside.
 }
 
 // timer is a call that is due at a time since the origin of its clock.
@@ -44,10 +44,10 @@ const slack = 8
 // often, and sends both messages in one write.
 func (c *clock) Beside(d time.Duration, fire func()) {
 	t := c.set(d+d/slack, d, fire)
-	if i := slices.IndexFunc(c.riders, func(r *timer) bool { return r.index < 0 }); i >= 0 {
-		c.riders[i] = t
+	if i := slices.IndexFunc(c.inexact, func(r *timer) bool { return r.index < 0 }); i >= 0 {
+		c.inexact[i] = t
 	} else {
-		c.riders = append(c.riders, t)
+		c.inexact = append(c.inexact, t)
 	}
 }
 
@@ -56,7 +56,7 @@ func (c *clock) set(in, length time.Duration, fire func()) *timer {
 	now := time.Since(c.origin)
 	t := &timer{due: now + min(max(in, 0), never), length: length, number: c.count, fire: fire}
 	heap.Push(&c.timers, t)
-	c.wind(now)
+	c.arm(now)
 	return t
 }
 
@@ -69,13 +69,13 @@ func (c *clock) remove(t *timer) {
 	}
 }
 
-// wind sets the alarm for the first timer, unless it rings in time already.
-func (c *clock) wind(now time.Duration) {
-	if len(c.timers) == 0 || c.rings != 0 && c.rings <= c.timers[0].due {
+// arm sets the alarm for the first timer, unless it rings in time already.
+func (c *clock) arm(now time.Duration) {
+	if len(c.timers) == 0 || c.armedFor != 0 && c.armedFor <= c.timers[0].due {
 		return
 	}
 	due := c.timers[0].due
-	if c.rings = max(due, 1); c.alarm == nil {
+	if c.armedFor = max(due, 1); c.alarm == nil {
 		c.alarm = time.AfterFunc(due-now, c.alarmed)
 	} else {
 		c.alarm.Reset(due - now)
@@ -85,7 +85,7 @@ func (c *clock) wind(now time.Duration) {
 // alarmed runs on a new goroutine, which may then run an iteration of the loop.
 func (c *clock) alarmed() {
 	growStack(0)
-	c.post(c.ring)
+	c.post(c.expire)
 }
 
 // growStack gives a goroutine a stack of 16 KiB in one step, while there is little to copy. Otherwise the
@@ -97,22 +97,22 @@ func growStack(i int) byte {
 	return frame[i]
 }
 
-// ring fires the timers that are due. Those that they set wait for a later iteration, also without a delay.
-func (c *clock) ring() {
+// expire fires the timers that are due. Those that they set wait for a later iteration, also without a delay.
+func (c *clock) expire() {
 	now, last := time.Since(c.origin), c.count
 	for len(c.timers) > 0 && c.timers[0].due <= now && c.timers[0].number <= last {
 		t := c.timers[0]
 		c.remove(t)
 		t.fire()
-		for _, r := range c.riders {
+		for _, r := range c.inexact {
 			if r.index >= 0 && r.number <= last && r.length == t.length && r.due-now <= 2*r.length/slack {
 				c.remove(r)
 				r.fire()
 			}
 		}
 	}
-	c.rings = 0
-	c.wind(time.Since(c.origin))
+	c.armedFor = 0
+	c.arm(time.Since(c.origin))
 }
 
 // timers implements heap.Interface. The first timer is due first.
@@ -142,3 +142,45 @@ func (h *timers) Pop() any {
 	s[last], *h, t.index = nil, s[:last], -1
 	return t
 }
+
+// Monotonic implements process.Monotonic. It belongs to the loop.
+type Monotonic struct {
+	*clock
+	steps    func() time.Duration // How far a test has stepped the wall clock. It may be nil.
+	last     time.Time
+	lastWall time.Time
+	elapsed  time.Duration // Until last.
+}
+
+// NewMonotonic returns a clock whose timers reach the loop by post.
+func NewMonotonic(post func(call func()), steps func() time.Duration) *Monotonic {
+	s := &Monotonic{clock: newClock(post), steps: steps}
+	s.last, s.lastWall = s.read()
+	return s
+}
+
+// read returns the present time twice: with Go's monotonic clock, and with the wall clock alone.
+func (s *Monotonic) read() (now, wall time.Time) {
+	now = time.Now()
+	wall = now.Round(0)
+	if s.steps != nil {
+		wall = wall.Add(s.steps())
+	}
+	return now, wall
+}
+
+// Now follows Go's monotonic clock, which may stand still while the machine is suspended. So it follows the
+// wall clock where that has advanced by clearly more. A step of the wall clock can only end a lease early.
+func (s *Monotonic) Now() time.Duration {
+	now, wall := s.read()
+	passed := now.Sub(s.last)
+	if onWall := wall.Sub(s.lastWall); onWall > passed+time.Millisecond {
+		passed = onWall
+	}
+	s.last, s.lastWall = now, wall
+	s.elapsed += passed
+	return s.elapsed
+}
+
+// Steady is the time that follows no wall clock: see process.Monotonic.
+func (s *Monotonic) Steady() time.Duration { return time.Since(s.origin) }

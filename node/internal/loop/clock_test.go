@@ -1,4 +1,4 @@
-package node
+package loop
 
 import (
 	"math"
@@ -8,9 +8,12 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/wait"
+	"paxon/process"
 )
 
-func postTo(in *inbox) func(func()) { return func(call func()) { in.post(call) } }
+func postTo(in *Inbox) func(func()) { return func(call func()) { in.Post(call) } }
 
 func TestTimersFireOnTheLoop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -42,12 +45,12 @@ func TestACancelledTimerNeverFires(t *testing.T) {
 	})
 }
 
-func TestARiderJoinsATimerOfItsLength(t *testing.T) {
+func TestAnInexactTimerJoinsATimerOfItsLength(t *testing.T) {
 	const period = 80 * time.Millisecond
 	for phase := time.Millisecond; phase < period; phase += 7 * time.Millisecond {
 		synctest.Test(t, func(t *testing.T) {
 			in := begun(always)
-			s := newStopwatch(postTo(in), nil)
+			s := NewMonotonic(postTo(in), nil)
 			var beats, ticks []time.Time
 			var beat, tick func()
 			beat = func() { beats = append(beats, time.Now()); s.After(period, beat) }
@@ -100,5 +103,23 @@ func TestTimersShareOneAlarm(t *testing.T) {
 			m.calls = nil
 		}
 		require.Equal(t, 2000, set)
+	})
+}
+
+// A suspension looks like a step ahead. Now must count it, or a leader would keep its lease.
+func TestOnlyNowFollowsAStepOfTheWallClock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var steps time.Duration
+		s := NewMonotonic(func(func()) {}, func() time.Duration { return steps })
+		wrapped, ok := process.KeepTime(s.clock, s).(interface{ Steady() time.Duration })
+		require.True(t, ok)
+		for i, step := range []time.Duration{time.Hour, -2 * time.Hour, 0} {
+			steps += step
+			s.Now()
+			require.NoError(t, wait.For(t.Context(), time.Second))
+			passed := time.Duration(i+1) * time.Second
+			require.Equal(t, time.Hour+passed, s.Now())
+			require.Equal(t, passed, wrapped.Steady())
+		}
 	})
 }
