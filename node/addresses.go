@@ -7,7 +7,6 @@ import (
 	"net"
 	"slices"
 
-	"paxon/node/link"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -32,19 +31,12 @@ func (c Config) corrected() map[process.ID]string {
 	return peers
 }
 
-// correct makes links try the corrections first.
-func (c Config) correct(links *link.Links) {
-	for p, address := range c.corrected() {
-		links.Add(p, address)
-	}
-}
-
 // own returns the address of this process in its configuration. If that only tells where to listen, the
 // announced one counts.
 func (c Config) own(announced string) string {
 	listed := cmp.Or(c.Addresses[c.Process], c.Peers[c.Process])
-	host, port, err := net.SplitHostPort(listed)
-	if err == nil && (port == "0" || host == "" || net.ParseIP(host).IsUnspecified()) {
+	name, port, err := net.SplitHostPort(listed)
+	if err == nil && (port == "0" || name == "" || net.ParseIP(name).IsUnspecified()) {
 		return cmp.Or(announced, listed)
 	}
 	return listed

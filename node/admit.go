@@ -11,6 +11,7 @@ import (
 	"paxon/internal/deep"
 	"paxon/internal/steward"
 	"paxon/internal/text"
+	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -74,7 +75,7 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 		return t, err
 	}
 	for {
-		next, err := ask(ctx, n.running, func() planned { return n.admission(a) })
+		next, err := host.Ask(ctx, n.host, func() planned { return n.admission(a) })
 		if err != nil {
 			return Ticket{}, err
 		}
@@ -134,8 +135,8 @@ func checkReachable(address string) error {
 	if address == "" {
 		return &ConfigError{Key: "joinAs", Came: "missing", Expected: expected}
 	}
-	host, _, err := net.SplitHostPort(address)
-	if err == nil && (host == "" || net.ParseIP(host).IsUnspecified()) {
+	name, _, err := net.SplitHostPort(address)
+	if err == nil && (name == "" || net.ParseIP(name).IsUnspecified()) {
 		return &ConfigError{Key: "joinAs", Came: address, Expected: expected + ": listen takes this one"}
 	}
 	return checkDialled("joinAs", address)
@@ -153,7 +154,7 @@ func claimed(c tob.Configuration, claim string) process.ID {
 
 // addressesFor returns where a newcomer finds the other processes.
 func (n *Node) addressesFor(c tob.Configuration, newcomer process.ID) map[process.ID]string {
-	peers, links := map[process.ID]string{}, n.links.Stats()
+	peers, links := map[process.ID]string{}, n.host.Links.Stats()
 	for _, p := range c.Processes() {
 		at := n.addressNow(c, p, links)
 		if p != newcomer && len(peers) < MaxProcesses-1 && checkDialled("", at) == nil {
@@ -178,7 +179,7 @@ func (n *Node) admission(a Applicant) (p planned) {
 	}
 	wish, _ := wishOf(a.Role)
 	label := tob.Label{Name: a.Name, Meta: string(a.Meta), Claim: a.Claim, Wish: wish}
-	connected := func(old process.ID) bool { return n.links.Stats().Peers[old].Connected }
+	connected := func(old process.ID) bool { return n.host.Peers()[old].Connected }
 	p.edit, p.err = n.steward.Admission(
 		steward.Applicant{Label: label, Address: a.Address, Numbers: a.Numbers}, connected)
 	if p.err != nil && !rejects(p.err) {

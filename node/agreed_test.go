@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/founding"
 	"paxon/node/storage"
 	"paxon/process"
 )
@@ -69,10 +70,10 @@ func TestMembersStay(t *testing.T) {
 		var agreed *storage.AgreedError
 		require.ErrorAs(t, err, &agreed)
 		require.ErrorContains(t, err,
-			"belongs to the cluster of p1, p2, p3, not of "+names(c.configs[3].ids()))
+			"belongs to the cluster of p1, p2, p3, not of "+founding.Names(c.configs[3].ids()))
 	}
 	c.configs[3] = right
-	moved.Point(c.nodes[1].Addr().String(), c.nodes[1].ended)
+	moved.Point(c.nodes[1].Addr().String(), c.nodes[1].host.Ended)
 	c.edit(3, func(c *Config) { c.Peers[1] = moved.Address() })
 	c.open(3)
 	c.requireSame(6 + c.load("after", 1, 2))

@@ -80,11 +80,7 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 	}
 	var needed atomic.Uint64
 	defer n.inbox.Post(func() { n.loop.retention.Unpin(&needed) })
-	_, err := ask(ctx, n.running, func() bool {
-		n.loop.retention.Pin(&needed)
-		return true
-	})
-	if err != nil {
+	if err := n.host.Do(ctx, func() { n.loop.retention.Pin(&needed) }); err != nil {
 		return backup.Summary{}, err
 	}
 	h.First, h.Next = n.Bounds()

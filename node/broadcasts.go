@@ -9,6 +9,7 @@ import (
 	"paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/node/internal/digest"
+	"paxon/node/internal/host"
 	"paxon/node/internal/loop"
 	"paxon/node/internal/order"
 	"paxon/node/internal/retention"
@@ -23,13 +24,12 @@ import (
 // broadcasts hosts the parts of total order broadcast on the event loop. Its fields belong to the loop.
 type broadcasts struct {
 	*loop.Loop
-	marks *marks
+	host *host.Host
 
 	parts *seasons.Process
 	grown *wait.Event
 	room  *room
 	log   func(leader process.ID, incarnation process.Incarnation, change LeaderChange)
-	leave func() // Stops a process that was removed.
 
 	attachments attachments
 
@@ -72,7 +72,7 @@ func (l *broadcasts) Receive(from process.ID, p retransmit.Packet) {
 		l.order.HearConfigured(from, m)
 		return
 	case report.Durable:
-		l.marks.hear(from, p.From, m)
+		l.host.Guard.HearWatermark(from, p.From, m)
 		return
 	case report.Receiving:
 		l.progress.moving = true
@@ -129,7 +129,7 @@ func (l *broadcasts) Ended() {
 	l.progress.watch()
 	l.followLeader()
 	if l.parts.TOB().Removed() {
-		l.leave()
+		l.host.Leave()
 	}
 }
 

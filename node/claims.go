@@ -64,7 +64,7 @@ func (n *Node) newClaims() *claims.Claims {
 		KeepsHistory: n.KeepsHistory,
 		Read:         n.sharedBatches,
 		Beside: func(work, done func()) {
-			n.watcher.Go(func() {
+			n.host.Go(func() {
 				turns <- struct{}{}
 				work()
 				<-turns
@@ -78,12 +78,12 @@ func (n *Node) newClaims() *claims.Claims {
 
 // sharedBatches returns a few batches that must not be changed, or none if they cannot be read.
 func (n *Node) sharedBatches(from register.Instance) []register.Value {
-	n.reading.RLock()
-	defer n.reading.RUnlock()
+	n.host.Reading.RLock()
+	defer n.host.Reading.RUnlock()
 	if n.Err() != nil {
 		return nil
 	}
-	batches, err := n.storage.History.ReadAt(from, lookupBytes)
+	batches, err := n.host.Storage.History.ReadAt(from, lookupBytes)
 	if first, _ := n.Bounds(); from >= first {
 		_ = n.unreadable(from, err) // It notes the damage.
 	}

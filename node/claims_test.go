@@ -102,8 +102,8 @@ func TestLookupsKeepNoOtherSenderWaiting(t *testing.T) {
 	send(c.ctx)
 	first := await()
 	func() {
-		n.reading.Lock()
-		defer n.reading.Unlock()
+		n.host.Reading.Lock()
+		defer n.host.Reading.Unlock()
 		leaving, leave := context.WithCancel(c.ctx)
 		send(Abandonable(leaving))
 		leave()

@@ -91,7 +91,7 @@ func (c *cluster) open(ids ...process.ID) {
 		n, err := Open(c.configs[id])
 		require.NoError(c.t, err)
 		c.nodes[id] = n
-		c.relays[id].Point(n.Addr().String(), n.ended)
+		c.relays[id].Point(n.Addr().String(), n.host.Ended)
 	}
 	if len(c.nodes) == len(c.configs) {
 		c.awaitFounding()
@@ -100,7 +100,7 @@ func (c *cluster) open(ids ...process.ID) {
 
 // awaitFounding lets the founders agree, unless one refuses another. A test may then close one at once.
 func (c *cluster) awaitFounding() {
-	refuses := func(n *Node) bool { return n.Err() != nil || n.links.Stats().Refused > 0 }
+	refuses := func(n *Node) bool { return n.Err() != nil || n.host.Links.Stats().Refused > 0 }
 	for _, n := range c.nodes {
 		for n.Founding() != nil && !slices.ContainsFunc(slices.Collect(maps.Values(c.nodes)), refuses) {
 			require.NoError(c.t, c.ctx.Err(), n.Founding())
@@ -214,9 +214,9 @@ func (c *cluster) status(id process.ID) Status {
 func (c *cluster) kill(id process.ID) {
 	c.t.Helper()
 	n := c.nodes[id]
-	n.halt(errors.New("killed"))
-	<-n.ended
-	n.links.Close()
+	n.host.Halt(errors.New("killed"))
+	<-n.host.Ended
+	n.host.Links.Close()
 	delete(c.nodes, id)
 }
 

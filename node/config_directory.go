@@ -1,8 +1,12 @@
 package node
 
 import (
+	"cmp"
 	"errors"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"paxon/node/internal/dirguard"
 	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/wire"
@@ -73,11 +77,11 @@ func (c RegistersConfig) CheckDirectory() error {
 	if err != nil {
 		return err
 	}
-	c.Storage.Volatile = !p.variant.Recovers
-	if _, err := storage.Inspect(c.Dir, p.identity, c.Storage); err != nil {
+	c.Storage.Volatile = !p.Variant.Recovers
+	if _, err := storage.Inspect(c.Dir, p.Identity, c.Storage); err != nil {
 		return AtKey("dir", err)
 	}
-	if err := p.config.checkObstacle(); err != nil {
+	if err := c.config().checkObstacle(); err != nil {
 		return err
 	}
 	return AtKey("dir", c.checkFounding())
@@ -90,8 +94,8 @@ func (c Config) obstacle() (key string, err error) {
 		key   string
 		check func() error
 	}{
-		{"dir", c.checkMounted},
-		{"dir", c.checkBarred},
+		{"dir", c.dir().CheckMounted},
+		{"dir", c.dir().CheckBarred},
 		{"dir", func() error { return checkRestored(c.Cluster, c.Dir, c.Join, c.Storage) }},
 		{"disks", c.checkDisksUnused},
 	} {
@@ -100,6 +104,11 @@ func (c Config) obstacle() (key string, err error) {
 		}
 	}
 	return "", nil
+}
+
+// dir returns the directory of the process, on its file system.
+func (c Config) dir() dirguard.Dir {
+	return dirguard.Dir{FS: cmp.Or(c.Storage.FS, vfs.Default), Path: c.Dir}
 }
 
 // checkObstacle is obstacle with a *ConfigError.

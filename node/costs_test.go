@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/host"
 	"paxon/node/internal/loop"
 	"paxon/omega"
 	"paxon/process"
@@ -83,7 +84,7 @@ func countCosts(t *testing.T, variant string, at process.ID, decisions int) cost
 			s, err = n.Status(c.ctx)
 			require.NoError(t, err)
 		}
-		counted[id], err = ask(c.ctx, n.running, func() *counting {
+		counted[id], err = host.Ask(c.ctx, n.host, func() *counting {
 			w := &counting{Sender: n.loop.Network.Links, codec: codec, counts: ofDecisions}
 			n.loop.Network.Links = w
 			return w
@@ -103,7 +104,7 @@ func countCosts(t *testing.T, variant string, at process.ID, decisions int) cost
 		s, err := n.Status(c.ctx)
 		require.NoError(t, err)
 		sum.forces += float64(s.Storage.Forces)
-		sent, err := ask(c.ctx, n.running, func() counting { return *counted[id] })
+		sent, err := host.Ask(c.ctx, n.host, func() counting { return *counted[id] })
 		require.NoError(t, err)
 		sum.messages += float64(sent.messages)
 		sum.bytes += float64(sent.bytes)

@@ -102,15 +102,6 @@ package node
 //	rowTable     Rows                 Host.Rows from Config.Memory
 //	keys         Liars                Host.Signer from Config.Keys; links that distrust; evidence
 //
-// # A start
-//
-// Both kinds of process start by the one sequence in start.go. Three places decide whether a process takes
-// part:
-//
-//	Config.obstacle         whether it may start on its directory at all
-//	gate.go                 whether it may vote; its parts start only then
-//	node/internal/greeting  whether it may talk to a peer
-//
 // # Founders stay
 //
 // Config.Peers are the processes that a Node's cluster began with, and only Edit changes the members. Two
@@ -128,27 +119,6 @@ package node
 //
 // The founders of a process with Join are not compared. A directory of Registers keeps its founders and
 // quorums from the founding until the members change. Its greetings refuse quorums that miss its own.
-//
-// # Directories stay
-//
-// A process must not forget what it has promised. So its peers remember three things of it, durably: the name
-// of its directory, its last start that they have talked to, and its last mark, which says how far its log
-// was durable. Each directory and each start draws a random name.
-//
-//	it comes with                      it is found out because
-//	another directory                  a peer knows another name, and refuses the process
-//	an older copy                      a peer tells of a start that this copy does not have
-//	a snapshot of the disk, taken      a peer tells a mark that lies beyond the end of its log
-//	while the process ran
-//
-// In each case the process stops with a *LostDirectoryError, which says what to do. A copy then stays out,
-// also after a restart, until the peer that has found it out accepts it. These checks have gaps,
-// which can break agreement: see "The rules that protect your data" in docs/operations.md. So never restore
-// a directory from a backup. A peer that knows another name may itself be left over from an earlier cluster.
-// So it stops a process that has worked in a quorum only if it has a quorum too.
-//
-// A process without stable storage, such as one of crash-stop, has only one start. Its directory is marked,
-// and a second start fails. With a new directory its peers refuse it.
 //
 // # Memory
 //

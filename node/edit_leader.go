@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"paxon/internal/deep"
+	"paxon/node/internal/host"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/tob"
@@ -21,7 +22,7 @@ func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Con
 		if cancel(); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 			return c, err
 		}
-		outdated, err := ask(ctx, n.running, func() bool {
+		outdated, err := host.Ask(ctx, n.host, func() bool {
 			now := n.roster.configurations.Latest()
 			return now.Leader.Process == p &&
 				(now.Leader.Incarnation < n.loop.parts.Epoch(p) || n.deposedDespite(now))

@@ -8,15 +8,13 @@ import (
 
 	"paxon/node/link"
 	"paxon/process"
-	"paxon/seasons"
 )
 
 // Two greetings with different directories may both pass Recognize, before either is stored.
 func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
 	_, n := lonely(t, nil)
 	var c link.Config
-	advice := func(process.ID) string { return "" }
-	n.directoryRules(plan{variant: seasons.Paxos(), otherwise: advice}).Install(&c)
+	n.host.Guard.Rules().Install(&c)
 	require.NoError(t, c.Met(4, "first", link.Start{}))
 	require.ErrorIs(t, c.Met(4, "other", link.Start{}), link.ErrUnknown)
 	require.NoError(t, c.Met(4, "first", link.Start{}))

@@ -24,9 +24,8 @@ type compared struct {
 	TrustedNetwork []string      `yaml:"trustedNetwork"`
 }
 
-// openDesk lets the process ask its peers for their status, and answer them. Among liars it does neither,
-// because one process could then speak for all.
-func (r *running) openDesk(k kind, c Config) {
+// describeToPeers sets what the process answers when a peer asks for its status.
+func (r *running) describeToPeers(k kind, c Config) {
 	desk := r.services.Inquiries
 	all := compared{
 		RetainBytes: c.RetainBytes, AbsentBytes: c.AbsentBytes, Fsync: !c.Storage.Unforced,
@@ -37,23 +36,6 @@ func (r *running) openDesk(k kind, c Config) {
 	desk.Compare(all)
 	desk.Secure(r.files)
 	desk.DescribeBy(func(ctx context.Context) (any, error) { return r.describe(ctx, k, c.Cluster) })
-	if r.liars > 0 {
-		return
-	}
-	desk.Open(inquiry.Host{
-		Peers: r.answeringPeers,
-		Send:  func(to process.ID, p inquiry.Packet) { r.inbox.Post(func() { r.send(to, p) }) },
-		Go:    func(answer func(context.Context)) { r.watcher.Go(func() { answer(r.stopped) }) },
-	})
-}
-
-func (r *running) answeringPeers() (all []process.ID) {
-	for p, peer := range r.links.Stats().Peers {
-		if peer.Connected && !peer.Left {
-			all = append(all, p)
-		}
-	}
-	return all
 }
 
 // summary is the status that a process without an API tells its peers. It has some fields of /v1/status.
@@ -80,7 +62,7 @@ func (r *running) describe(ctx context.Context, k kind, cluster string) (summary
 		Process: r.id, Cluster: cluster, Version: build.Short(), Uptime: time.Since(r.begun).Seconds(),
 		Warnings: r.services.Warnings.All(), Profile: r.services.Inquiries.Profile(),
 	}
-	s.Storage.Bytes = r.storage.Stats().Bytes
+	s.Storage.Bytes = r.host.Storage.Stats().Bytes
 	if err := k.summarize(ctx, &s); err != nil {
 		return s, err
 	}

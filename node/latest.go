@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"paxon/machine/survey"
+	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -27,21 +28,17 @@ func (n *Node) AwaitLatest(ctx context.Context) error {
 		return err
 	}
 	if ctx.Err() != nil {
-		return n.cause(ctx)
+		return n.host.Cause(ctx)
 	}
 	if err := n.AwaitFounding(ctx); err != nil {
 		return err
 	}
-	read, err := ask(ctx, n.running, n.latest.join)
+	read, err := host.Ask(ctx, n.host, n.latest.join)
 	if err != nil {
 		return err
 	}
-	select {
-	case <-read.done:
-	case <-ctx.Done():
-		return n.cause(ctx)
-	case <-n.Done():
-		return n.Err()
+	if _, err := host.Await(ctx, n.host, read.done); err != nil {
+		return err
 	}
 	if read.next <= 1 {
 		return nil
@@ -92,7 +89,7 @@ func (l *latest) begin() {
 
 // lacksSurveys reports whether the last greeting of a process has shown that it answers no surveys.
 func (n *Node) lacksSurveys(p process.ID) bool {
-	knows, met := n.links.Knows(p, featureSurveys)
+	knows, met := n.host.Links.Knows(p, featureSurveys)
 	return met && !knows
 }
 

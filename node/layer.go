@@ -3,8 +3,6 @@ package node
 import (
 	"cmp"
 
-	"github.com/sirupsen/logrus"
-
 	"paxon/internal/deep"
 	"paxon/node/internal/loop"
 	"paxon/register"
@@ -27,12 +25,12 @@ func (n *Node) Peek(see func()) (called bool) { return n.inbox.Peek(see) }
 // the instance. They belong to the caller. The error is an *UnreadableError for that instance, ErrClosed or
 // the failure of the process.
 func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
-	n.reading.RLock()
-	defer n.reading.RUnlock()
+	n.host.Reading.RLock()
+	defer n.host.Reading.RUnlock()
 	if err := n.Err(); err != nil {
 		return nil, err
 	}
-	batches, err := n.storage.History.ReadOwn(from, readBytes)
+	batches, err := n.host.Storage.History.ReadOwn(from, readBytes)
 	if first, _ := n.Bounds(); from < first {
 		return nil, nil
 	}
@@ -44,12 +42,12 @@ func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 func (n *Node) CopyBatches(
 	parts [][]byte, p []byte, from register.Instance, offset int,
 ) (_ [][]byte, rest int, err error) {
-	n.reading.RLock()
-	defer n.reading.RUnlock()
+	n.host.Reading.RLock()
+	defer n.host.Reading.RUnlock()
 	if err := cmp.Or(n.Err(), n.checkLearner()); err != nil {
 		return parts, 0, err
 	}
-	all, rest, err := n.storage.History.Copy(parts, p, from, offset)
+	all, rest, err := n.host.Storage.History.Copy(parts, p, from, offset)
 	if first, _ := n.Bounds(); from < first {
 		return parts, 0, &TruncatedError{From: tob.Position{Instance: from}, First: first}
 	}
@@ -58,6 +56,3 @@ func (n *Node) CopyBatches(
 
 // Config returns the configuration that the process was opened with.
 func (n *Node) Config() Config { return deep.Copy(n.config) }
-
-// Log returns the logger of the process. It never waits, so the event loop may use it: see Config.Logger.
-func (n *Node) Log() logrus.FieldLogger { return n.log }

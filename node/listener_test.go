@@ -71,10 +71,10 @@ func TestSlogGetsTheLog(t *testing.T) {
 func TestAProcessWarnsOfANameThatIsLoopback(t *testing.T) {
 	for peer, warnings := range map[string]int{"203.0.113.2:1": 1, "127.0.0.2:1": 0} {
 		log, logged := test.NewNullLogger()
-		r := &running{log: log.WithField("process", "p1")}
 		peers := map[process.ID]string{1: "localhost:0", 2: peer}
-		require.NoError(t, r.listen(Config{Listen: peers[1], Peers: peers})) // It dials nobody.
-		require.NoError(t, r.port.listener.Close())
+		port, err := Config{Listen: peers[1], Peers: peers}.listen(log) // It dials nobody.
+		require.NoError(t, err)
+		require.NoError(t, port.listener.Close())
 		require.Len(t, logged.AllEntries(), warnings, peer)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -37,7 +38,7 @@ func TestManyInstancesInOneIterationAreDelivered(t *testing.T) {
 	var next register.Instance
 	for range 2 { // An iteration handles its calls before its packets.
 		var err error
-		next, err = ask(c.ctx, n.running, func() register.Instance {
+		next, err = host.Ask(c.ctx, n.host, func() register.Instance {
 			return n.loop.parts.TOB().Next()
 		})
 		require.NoError(t, err)

@@ -36,7 +36,7 @@ func (n *Node) AwaitMembers(ctx context.Context, accepts func([]Member) bool) er
 }
 
 func (n *Node) membersOf(c tob.Configuration) (all []Member) {
-	links := n.links.Stats()
+	links := n.host.Links.Stats()
 	for _, p := range c.Processes() {
 		m := Member{ID: p, Address: n.addressNow(c, p, links), Succeeds: c.Succeeds(p)}
 		if label := c.Home(p).Label; !succeeded(c, p) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"paxon/caspaxos"
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -58,7 +59,7 @@ func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 // exchange their addresses, which they announce one at a time. It runs on the event loop.
 func (r *Registers) checkNewAddresses(m memberChange) error {
 	c := r.loop.parts.Configuration()
-	links := r.links.Stats()
+	links := r.host.Links.Stats()
 	for _, p := range slices.Sorted(maps.Keys(m.addresses)) {
 		if slices.Contains(c.Members(), p) {
 			continue
@@ -86,5 +87,5 @@ func (m memberChange) staying(c caspaxos.Configuration) []process.ID {
 	proposers := slices.DeleteFunc(slices.Clone(c.Proposers), func(p process.ID) bool {
 		return slices.Contains(m.edit.Remove, p) || slices.Contains(m.edit.Abstain, p)
 	})
-	return ascending(slices.Concat(acceptors, proposers))
+	return ids.Union(acceptors, proposers)
 }

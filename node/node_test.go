@@ -55,7 +55,7 @@ func TestNothingIsLostOrReorderedWhenAllAreReopened(t *testing.T) {
 	sent += c.load("b", 4, 25)
 	after := c.requireSame(sent)
 	require.Equal(t, before, after[:len(before)])
-	require.Equal(t, 2, int(c.nodes[1].storage.Incarnation()))
+	require.Equal(t, 2, int(c.nodes[1].host.Storage.Incarnation()))
 }
 
 func TestAMessageHandedToTwoProcessesIsDeliveredOnce(t *testing.T) {

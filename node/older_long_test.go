@@ -19,7 +19,7 @@ func TestStartsThatNobodyHeardOf(t *testing.T) {
 	kill := func(id process.ID) {
 		n := c.nodes[id]
 		c.kill(id)
-		_ = n.release()
+		_ = n.host.Release()
 	}
 	c.close()
 	for range 3 {

@@ -82,10 +82,10 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	require.True(t, ok)
 	copied := disk.CrashClone(vfs.CrashCloneCfg{})
 	sent += c.load("meanwhile", 1, 5)
-	later := c.nodes[3].storage.Mark().End
+	later := c.nodes[3].host.Storage.Mark().End
 	sent += c.load("after", 1, 5)
 	for _, id := range []process.ID{1, 2} {
-		told := func() bool { return c.nodes[id].storage.MarkOf(3).End > later }
+		told := func() bool { return c.nodes[id].host.Storage.MarkOf(3).End > later }
 		require.Eventually(t, told, guard, time.Millisecond)
 	}
 	c.close(3)

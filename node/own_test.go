@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/internal/host"
 	"paxon/node/storage"
 	"paxon/omega"
 	"paxon/process"
@@ -109,7 +110,7 @@ func TestPartOfASeasonsOwn(t *testing.T) {
 	until := func(id process.ID, heard map[process.ID]uint64, beats map[process.ID]string) {
 		t.Helper()
 		require.Eventually(t, func() bool {
-			all, err := ask(c.ctx, c.nodes[id].running, func() bool {
+			all, err := host.Ask(c.ctx, c.nodes[id].host, func() bool {
 				return maps.Equal(parties[id].heard, heard) && maps.Equal(parties[id].beats, beats)
 			})
 			require.NoError(t, err)

@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -99,7 +98,7 @@ func (p *progress) arriving(from process.ID) {
 	if heard.arriving = cmp.Or(heard.arriving, time.Now()); time.Since(heard.arriving) > shortestLook/2 {
 		heard.arriving, p.moving = time.Now(), true
 		for _, q := range n.peers() {
-			n.send(q, report.Receiving{})
+			n.host.Send(q, report.Receiving{})
 		}
 	}
 	n.loop.heard[from] = heard
@@ -122,6 +121,6 @@ func (p *progress) stalled() error {
 	if answered, _ := p.node.loop.parts.TOB().Answered(); answered != p.answered {
 		return nil
 	}
-	return &StalledError{fmt.Sprintf("no message of %v was answered for at least %v: use another process, "+
-		"and check the others, the links and their MTU", p.node.id, time.Duration(p.looks)*p.interval())}
+	return stalled("no message of %v was answered for at least %v: use another process, "+
+		"and check the others, the links and their MTU", p.node.id, time.Duration(p.looks)*p.interval())
 }

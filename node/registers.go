@@ -17,11 +17,12 @@ import (
 	"paxon/internal/inquiry"
 	"paxon/internal/logqueue"
 	"paxon/internal/report"
+	"paxon/node/internal/host"
 	"paxon/node/internal/loop"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/retransmit"
-	"paxon/seasons"
+	"paxon/tob"
 	"paxon/wire"
 )
 
@@ -33,11 +34,9 @@ type Registers struct {
 	loop    *changes
 	binding binding
 
-	room    *semaphore.Weighted // Limits the pending requests, to size.
-	size    int64
+	room    *room               // Each pending request takes 1.
 	editing *semaphore.Weighted // Makes concurrent edits wait, since the parts take one at a time.
 	keeps   bool                // The registers have stable storage.
-	closing atomic.Bool         // No more requests are accepted.
 	latest  atomic.Pointer[caspaxos.Configuration]
 	calls   sync.Pool
 	waiters waiters
@@ -46,11 +45,11 @@ type Registers struct {
 // changes hosts the parts of CASPaxos on the event loop. Its fields belong to the loop.
 type changes struct {
 	*loop.Loop
-	marks *marks
+	host  *host.Host
 	parts *caspaxos.Process
 	watch func(key string, s caspaxos.State) // Nil before Watch.
 	book  map[process.ID]string              // The known addresses.
-	room  *semaphore.Weighted
+	room  *room
 	over  int64 // How many requests have ended in this iteration.
 
 	open   int                // How many requests have begun, and not ended.
@@ -64,7 +63,7 @@ func (l *changes) Receive(from process.ID, p retransmit.Packet) {
 		delete(l.quiet, from)
 		return
 	case report.Durable:
-		l.marks.hear(from, p.From, m)
+		l.host.Guard.HearWatermark(from, p.From, m)
 		return
 	case caspaxos.Behind:
 		if m.Epoch >= l.parts.Configuration().Epoch { // A peer that stays behind is of no use to a quorum.
@@ -90,7 +89,7 @@ func (l *changes) Turn() { l.parts.Turn() }
 
 func (l *changes) Ended() {
 	if l.over > 0 {
-		l.room.Release(l.over)
+		l.room.give(l.over)
 		l.over, l.open, l.broken = 0, l.open-int(l.over), time.Time{}
 	}
 }
@@ -118,36 +117,40 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 		return nil, err
 	}
 	r := newRegisters(config, log)
-	if err := r.start(r, p); err != nil {
+	p.Founding.Bind = r.binding.bind
+	if err := r.start(registersKind{r}, config.config(), p); err != nil {
 		return nil, err
 	}
 	return r, nil
 }
 
 // plan returns what a start needs.
-func (c RegistersConfig) plan() (p plan, err error) {
-	p = plan{config: c.config(), otherwise: func(p process.ID) string { return replaceBy(kvMembers, p) }}
-	if p.variant, err = c.registers(); err != nil {
+func (c RegistersConfig) plan() (p host.Plan, err error) {
+	p.Otherwise = func(p process.ID) string { return replaceBy(kvMembers, p) }
+	if !c.Join { // The founders must agree on the quorums too.
+		p.Founding.Terms = foundingText(c.initial())
+	}
+	if p.Variant, err = c.registers(); err != nil {
 		return p, err
 	}
-	if p.records, err = wire.New(c.codec(), anys(caspaxos.Records())...); err != nil {
+	if p.Records, err = wire.New(c.codec(), anys(caspaxos.Records())...); err != nil {
 		return p, err
 	}
-	p.identity = storage.Identity{
+	p.Identity = storage.Identity{
 		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
-		Records: fmt.Sprint(caspaxos.Format, "-", p.records.Fingerprint()), Founds: !c.Join,
+		Records: fmt.Sprint(caspaxos.Format, "-", p.Records.Fingerprint()), Founds: !c.Join,
 	}
 	messages := append(anys(caspaxos.Messages()), report.Durable{}, offer{}, inquiry.Packet{})
-	p.packets, err = wire.New(c.codec(), messages...)
+	p.Packets, err = wire.New(c.codec(), messages...)
 	return p, err
 }
 
 func newRegisters(config RegistersConfig, log logqueue.Logger) *Registers {
 	r := &Registers{config: config, options: config.options()}
 	r.latest.Store(new(config.initial()))
-	r.running = newRunning(config.Process, log, r.closeParts)
-	r.size = int64(max(r.options.Limits.Pending/2, 1)) // The rest is for garbage collection and scans.
-	r.room = semaphore.NewWeighted(r.size)
+	r.running = newRunning(config.Process, log)
+	// The other half is for garbage collection and scans.
+	r.room = newRoom(tob.Limits{Pending: max(r.options.Limits.Pending/2, 1)})
 	r.editing = semaphore.NewWeighted(1)
 	r.calls.New = func() any {
 		c := &registerCall{on: r}
@@ -157,40 +160,41 @@ func newRegisters(config RegistersConfig, log logqueue.Logger) *Registers {
 	return r
 }
 
-func (r *Registers) host(l *loop.Loop, p plan) error {
-	r.loop = &changes{Loop: l, marks: newMarks(r.running, p.variant), room: r.room, book: p.config.corrected(), quiet: map[process.ID]int{}}
-	l.Parts = r.loop
+// registersKind has the steps of a start, which are no part of the API. It implements host.Kind.
+type registersKind struct{ *Registers }
+
+func (r registersKind) Attach(l *loop.Loop, _ host.Plan) error {
+	r.loop = &changes{Loop: l, host: r.host, room: r.room, quiet: map[process.ID]int{}}
+	r.loop.book = r.config.config().corrected()
+	l.Parts, r.inbox = r.loop, l.Inbox
 	return nil
 }
 
-func (r *Registers) announce(log logrus.FieldLogger, p plan) {
+func (r registersKind) Announce(log logrus.FieldLogger, p host.Plan) {
 	log.WithFields(logrus.Fields{
-		"registers": p.variant.Name, "copies": r.loop.parts.Copies(),
+		"registers": p.Variant.Name, "copies": r.loop.parts.Copies(),
 		"epoch": r.loop.parts.Configuration().Epoch,
 	}).Info("process started")
-	r.warnIfUnsound(p.variant.Check(len(r.config.Peers)))
+	r.warnIfUnsound(p.Variant.Check(len(r.config.Peers)))
 	if r.config.Storage.Unforced {
 		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
 	}
 }
 
-func (r *Registers) startParts() { r.loop.parts.Start() }
+func (r registersKind) StartParts() { r.loop.parts.Start() }
 
-func (r *Registers) build(p plan) error {
-	variant := p.variant
-	host := seasons.Host{
-		Net: registersNet{r.loop.Network, r.loop}, Incarnation: r.storage.Incarnation(),
-		Clock: loop.NewMonotonic(r.loop.RunTimer, nil), Rand: newRand(), Ordered: inOrder,
-	}
+func (r registersKind) Build(p host.Plan) error {
+	variant := p.Variant
+	given := r.host.Capabilities(nil)
+	given.Net = registersNet{r.loop.Network, r.loop}
 	s := r.loop.Store
 	if s != nil {
-		r.binding = binding{Store: s, host: r.running}
-		host.Store = &r.binding
-		host.Healthy = s.Healthy
+		r.binding = binding{Store: s, host: r.host}
+		given.Store, given.Healthy = &r.binding, s.Healthy
 	}
-	r.keeps = variant.Needs(host).Store != nil
-	r.loop.parts = caspaxos.Build(variant, host, r.options, caspaxos.Setting{
-		Initial: r.config.initial(), Configured: r.configured, Rand: host.Rand,
+	r.keeps = variant.Needs(given).Store != nil
+	r.loop.parts = caspaxos.Build(variant, given, r.options, caspaxos.Setting{
+		Initial: r.config.initial(), Configured: r.configured, Rand: given.Rand,
 		Unearned: func(epoch uint64) { r.log.Error(r.unearned(epoch)) },
 		Watch: func(key string, s caspaxos.State) {
 			if r.loop.watch != nil {
@@ -198,10 +202,10 @@ func (r *Registers) build(p plan) error {
 			}
 		},
 	})
-	r.beatOn(host.Clock)
+	r.beatOn(given.Clock)
 	r.latest.Store(new(r.loop.parts.Configuration()))
-	r.voters.Store(new(r.latest.Load().Acceptors()))
-	if err := cmp.Or(s.Err(), r.storage.Err()); err != nil || !r.keeps {
+	r.host.Guard.SetVoters(r.latest.Load().Acceptors())
+	if err := cmp.Or(s.Err(), r.host.Storage.Err()); err != nil || !r.keeps {
 		return err
 	}
 	if err := r.binding.open(r.config, r.loop.parts); err != nil {
@@ -217,8 +221,8 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 		r.loop.book[a.Process] = cmp.Or(r.config.Addresses[a.Process], a.At)
 	}
 	r.latest.Store(&c)
-	r.voters.Store(new(c.Acceptors()))
-	members, peers := c.Members(), r.links.Stats().Peers
+	r.host.Guard.SetVoters(c.Acceptors())
+	members, peers := c.Members(), r.host.Peers()
 	r.addUnlisted(members)
 	for id, address := range r.loop.book {
 		if id == r.id {
@@ -226,7 +230,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 		}
 		r.welcome(id, address)
 		if peers[id].Connected { // Without this, it rejects the next requests until they are repeated.
-			r.send(id, caspaxos.Stale{Configuration: c})
+			r.host.Send(id, caspaxos.Stale{Configuration: c})
 		}
 		if len(c.Target) == 0 && !slices.Contains(members, id) && slices.Contains(members, r.id) {
 			r.retire(id, members, r.config.Peers, r.loop.book)
@@ -237,26 +241,23 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 	}).Info("configuration")
 }
 
-func (r *Registers) connected(p process.ID) {
-	r.connects.Fire()
-	r.inbox.Post(func() {
-		if r.loop.open > 0 && r.loop.broken.IsZero() {
-			r.loop.broken = time.Now()
-		}
-		r.founding.connected(p)
-		if r.metAllPeers() && !r.loop.GateClosed() {
-			r.loop.parts.RecordFounding()
-		}
-		r.loop.marks.connected(p)
-		r.beat(p)
-		r.loop.parts.Reconnected(p)
-	})
+func (r registersKind) Connected(p process.ID) {
+	if r.loop.open > 0 && r.loop.broken.IsZero() {
+		r.loop.broken = time.Now()
+	}
+	if r.metAllPeers() && !r.loop.GateClosed() {
+		r.loop.parts.RecordFounding()
+	}
+	r.beat(p)
+	r.loop.parts.Reconnected(p)
 }
+
+func (registersKind) Detach() error { return nil }
 
 // metAllPeers reports whether this directory has met each process of Peers. Fewer do not prove a founding:
 // two newcomers that lack Join by mistake accept each other, although the real founders refuse them.
 func (r *Registers) metAllPeers() bool {
-	met := r.directories()
+	met := r.host.Guard.Directories()
 	for p := range r.config.Peers {
 		if met[p] == "" {
 			return false
@@ -271,21 +272,11 @@ const closeTime = time.Second
 // Close accepts no more requests, waits up to a second for the pending ones, stops the process, and unlocks
 // its directory. It returns the failure of the process if there was one, or else the error of closing.
 func (r *Registers) Close() error {
-	if !r.closing.Swap(true) {
-		ctx, cancel := context.WithTimeout(r.stopped, closeTime)
-		if r.room.Acquire(ctx, r.size) != nil && r.Err() == nil {
+	return r.host.Close(func() {
+		ctx, cancel := context.WithTimeout(r.host.Stopped, closeTime)
+		defer cancel()
+		if r.room.drain(ctx) != nil && r.Err() == nil {
 			r.log.Warn("closed with pending changes: they may still take effect")
 		}
-		cancel()
-		r.halt(ErrClosed)
-	}
-	<-r.Done() // Another call may still drain.
-	return r.release()
-}
-
-func (r *Registers) closeParts() error {
-	if r.links != nil {
-		r.links.Close()
-	}
-	return r.storage.Close()
+	})
 }

@@ -2,18 +2,19 @@ package node
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
 	"paxon/caspaxos"
+	"paxon/internal/ids"
 	"paxon/node/internal/greeting"
+	"paxon/node/internal/host"
 	"paxon/node/link"
 	"paxon/process"
 )
 
 // Two processes exchange a greeting before they talk, and each may refuse the other. Registers share the
-// rules for that with a Node: directoryRules, heed and admitLater. This file has the differences. They follow
+// rules for that with a Node: package dirguard and admitLater. This file has the differences. They follow
 // from what a configuration of CASPaxos lacks:
 //
 //   - It names no directories. So greetings pass on those of the voters: see passedOn.
@@ -24,24 +25,23 @@ import (
 // kvMembers is the command that changes the members of Registers.
 const kvMembers = "paxon kv members"
 
-func (r *Registers) greet(c *link.Config, rules *greeting.Rules, _ plan) foundingHost {
+func (r registersKind) Greet(c *link.Config, rules *greeting.Rules, _ host.Plan) {
 	c.Variant = r.config.variant()
-	c.Features = append(c.Features, featureStreams, featureHeartbeats)
-	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, kvMembers, p, i) }
+	c.Features = append(c.Features, host.FeatureStreams, host.FeatureHeartbeats)
+	c.Admit = func(p process.ID, i link.Introduction) error {
+		return r.admitLater(p, i.Address, r.trails(i), kvMembers, r.welcome)
+	}
 	c.Disowned = r.disowned
 	rules.Members = greeting.Rule{
 		Tell: r.introduce,
-		Judge: func(process.ID, link.Introduction) error {
-			<-r.built
-			return r.unbuilt // A refused start must not remember the peers of its wrong settings.
-		},
+		// A refused start must not remember the peers of its wrong settings.
+		Judge: func(process.ID, link.Introduction) error { return r.host.Built() },
 		Learn: func(_ process.ID, i link.Introduction) error { return r.learnDirectories(i) },
 	}
 	rules.Quorums = greeting.Rule{
 		Tell:  func(_ process.ID, i *link.Introduction) { i.Quorums = r.tellQuorums(*r.newest()) },
 		Judge: r.judgeQuorums,
 	}
-	return r.foundingHost()
 }
 
 // introduce adds to an introduction what the newest configuration says of this process and the receiver.
@@ -52,7 +52,7 @@ func (r *Registers) introduce(to process.ID, i *link.Introduction) {
 	if latest.Epoch == foundingEpoch {
 		return // No newcomer exists, and the founders meet each other themselves.
 	}
-	named := ascending(slices.Concat(latest.Members(), latest.Target))
+	named := ids.Union(latest.Members(), latest.Target)
 	voters := latest.Acceptors()
 	i.Directories = r.passedOn(to, named, voters)
 	i.Invites = slices.Contains(named, to) && !slices.Contains(voters, to)
@@ -81,7 +81,7 @@ const maxDirectory = 48
 // A greeting has a limited size. So it covers at most MaxProcesses of the named processes. A name that is too
 // long is cut to maxDirectory bytes, and toldDirectories drops it at the receiver.
 func (r *Registers) passedOn(to process.ID, named, voters []process.ID) map[process.ID]string {
-	known := r.directories()
+	known := r.host.Guard.Directories()
 	covered := named[:min(len(named), MaxProcesses)]
 	passed := map[process.ID]string{}
 	for _, p := range covered {
@@ -108,26 +108,26 @@ func toldDirectories(i link.Introduction) map[process.ID]string {
 // that is known already stays, even if the peer tells another.
 func (r *Registers) learnDirectories(i link.Introduction) error {
 	for p, directory := range toldDirectories(i) {
-		known, _ := r.storage.Seen(p)
+		known, _ := r.host.Storage.Seen(p)
 		if p == r.id || known != "" {
 			continue
 		}
-		if _, err := r.storage.Recognize(p, directory); err != nil {
+		if _, err := r.host.Storage.Recognize(p, directory); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// disowned lets heed decide whether a refusal of its directory stops this process. The refusal of a peer that
-// has left does not count, because its address may now belong to a second cluster.
+// disowned lets the guard decide whether a refusal of its directory stops this process. The refusal of a peer
+// that has left does not count, because its address may now belong to a second cluster.
 func (r *Registers) disowned(refusal *link.RefusedError) {
 	r.inbox.Post(func() {
-		if r.links.Stats().Peers[refusal.Peer].Left {
+		if r.host.Peers()[refusal.Peer].Left {
 			return
 		}
 		hasData := r.loop.parts.Copies() > 0
-		r.heed(r.config.config(), refusal, hasData)
+		r.host.Guard.HandleRefusal(refusal, hasData)
 	})
 }
 
@@ -152,7 +152,7 @@ func (r *Registers) trails(i link.Introduction) bool {
 // sharesDirectory reports whether a greeting tells the same directory of some process as this one knows.
 func (r *Registers) sharesDirectory(i link.Introduction) bool {
 	told := toldDirectories(i)
-	for p, directory := range r.directories() {
+	for p, directory := range r.host.Guard.Directories() {
 		if told[p] == directory {
 			return true
 		}
@@ -163,20 +163,20 @@ func (r *Registers) sharesDirectory(i link.Introduction) bool {
 func (r *Registers) welcome(p process.ID, address string) {
 	r.loop.book[p] = cmp.Or(r.loop.book[p], r.config.Addresses[p], address)
 	r.loop.Network.Add(p)
-	r.links.Add(p, r.loop.book[p])
+	r.host.Links.Add(p, r.loop.book[p])
 }
 
 // newest returns the newest configuration to a greeting, once the stored one is read.
 func (r *Registers) newest() *caspaxos.Configuration {
-	<-r.built
+	_ = r.host.Built() // The links close after a failure.
 	return r.latest.Load()
 }
 
 // unearned says why this process refuses the vote of an epoch, and what to do. The advice is not to bring
 // the lost directory back, because a peer that has met this one refuses any other.
 func (r *Registers) unearned(epoch uint64) error {
-	return &StalledError{fmt.Sprintf("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
+	return stalled("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
 		"not finished the copy of the registers: expected the directory on which it was added: start all "+
 		"other members, and %s; if they are no quorum without it, restore a backup as a new cluster",
-		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))}
+		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))
 }

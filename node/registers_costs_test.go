@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/wire"
 )
@@ -52,7 +53,7 @@ func newRegistersCosts(t *testing.T) *registersCosts {
 				}
 			}
 		}
-		c.counted[id], err = ask(c.ctx, r.running, func() *counting {
+		c.counted[id], err = host.Ask(c.ctx, r.host, func() *counting {
 			w := &counting{Sender: r.loop.Network.Links, codec: codec, counts: ofRegisters}
 			r.loop.Network.Links = w
 			return w
@@ -69,7 +70,7 @@ func (c *registersCosts) sums() (sum costOf) {
 		s, err := r.Status(c.ctx)
 		require.NoError(c.t, err)
 		sum.forces += float64(s.Storage.Forces)
-		sent, err := ask(c.ctx, r.running, func() counting { return *c.counted[id] })
+		sent, err := host.Ask(c.ctx, r.host, func() counting { return *c.counted[id] })
 		require.NoError(c.t, err)
 		sum.messages += float64(sent.messages)
 		sum.bytes += float64(sent.bytes)
@@ -85,7 +86,7 @@ func (c *registersCosts) settle() {
 	require.NoError(c.t, err)
 	for _, r := range c.running {
 		for version := uint64(0); version < o.State.Version; runtime.Gosched() {
-			version, err = ask(c.ctx, r.running, func() (version uint64) {
+			version, err = host.Ask(c.ctx, r.host, func() (version uint64) {
 				r.loop.parts.Held(func(key string, s caspaxos.State) {
 					if key == "last" {
 						version = s.Version

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/node/internal/host"
 	"paxon/process"
 )
 
@@ -15,7 +16,7 @@ import (
 func (c *registersCluster) stored(id process.ID) map[string]string {
 	c.t.Helper()
 	r := c.running[id]
-	all, err := ask(c.ctx, r.running, func() map[string]string {
+	all, err := host.Ask(c.ctx, r.host, func() map[string]string {
 		all := map[string]string{}
 		r.loop.parts.Held(func(key string, s caspaxos.State) {
 			if s.Exists {

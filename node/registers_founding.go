@@ -6,6 +6,8 @@ import (
 	"sync/atomic"
 
 	"paxon/caspaxos"
+	"paxon/node/internal/founding"
+	"paxon/node/internal/host"
 	"paxon/node/storage"
 	"paxon/process"
 )
@@ -38,7 +40,7 @@ func (e foundingError) Unwrap() error { return e.AgreedError }
 
 // foundingText describes a first configuration. Directories store the text, so it must never change.
 func foundingText(c caspaxos.Configuration) string {
-	founders := names(c.Proposers)
+	founders := founding.Names(c.Proposers)
 	majorities := quorumsText(caspaxos.MajorityOf(c.Proposers))
 	prepare := quorumsText(c.Prepare)
 	accept := quorumsText(c.Accept)
@@ -79,15 +81,6 @@ func (c RegistersConfig) checkFounding() error {
 	return compareFounding(c.Dir, recorded, foundingText(c.initial()))
 }
 
-// foundingHost returns what the founding needs. The founders must agree on the quorums too.
-func (r *Registers) foundingHost() foundingHost {
-	h := foundingHost{founders: r.config.ids(), bind: r.binding.bind, reconnect: r.connected}
-	if !r.config.Join {
-		h.terms = foundingText(r.config.initial())
-	}
-	return h
-}
-
 // foundedBy reports whether a configuration is the first one, and has a process as a founder.
 func foundedBy(c caspaxos.Configuration, p process.ID) bool {
 	return c.Epoch == foundingEpoch && slices.Contains(c.Proposers, p)
@@ -102,7 +95,7 @@ func endsFounding(c caspaxos.Configuration) bool {
 // belongs to the event loop, but greetings read the field voted.
 type binding struct {
 	process.Store
-	host    *running
+	host    *host.Host
 	due     string // The founding that the next vote binds the directory to. It is empty if there is none.
 	bound   bool
 	outside bool // It is bound to storage.Outside.
@@ -135,13 +128,13 @@ func (b *binding) open(c RegistersConfig, parts *caspaxos.Process) error {
 	}
 	if c.Join && current.Epoch == foundingEpoch && parts.Outside() && !parts.HasVoted() {
 		b.bound, b.outside = true, true
-		return b.host.storage.SetFounding(storage.Outside)
+		return b.host.Storage.SetFounding(storage.Outside)
 	}
 	if wanted != inForce {
 		return nil // A stored configuration overrides the settings, so they do no harm.
 	}
 	b.due = wanted
-	if parts.HasVoted() && !b.host.founding.waits.Load() { // A founder that waits has only a backup's copies.
+	if parts.HasVoted() && !b.host.Founding.Waits() { // A founder that waits has only a backup's copies.
 		return b.bind()
 	}
 	return nil
@@ -154,7 +147,7 @@ func (b *binding) Put(space process.Space, key uint64, record process.Record, do
 			return
 		}
 		if err := b.bind(); err != nil {
-			b.host.fail(err)
+			b.host.Fail(err)
 			return
 		}
 	}
@@ -162,7 +155,7 @@ func (b *binding) Put(space process.Space, key uint64, record process.Record, do
 	if isStanding && b.outside && standing.Configuration.Epoch > foundingEpoch {
 		// Before the record: a directory that has learnt of its cluster must never pass for a new one.
 		if err := b.release(); err != nil {
-			b.host.fail(err)
+			b.host.Fail(err)
 			return
 		}
 	}
@@ -177,7 +170,7 @@ func (b *binding) bind() error {
 	if b.due == "" {
 		return nil
 	}
-	if err := b.host.storage.SetFounding(b.due); err != nil {
+	if err := b.host.Storage.SetFounding(b.due); err != nil {
 		return err
 	}
 	b.due = ""
@@ -192,14 +185,14 @@ func (b *binding) release() error {
 		return nil
 	}
 	b.bound, b.outside = false, false
-	return b.host.storage.SetFounding("")
+	return b.host.Storage.SetFounding("")
 }
 
 // releaseBefore returns a callback that ends the binding, and then calls done, which may be nil.
 func (b *binding) releaseBefore(done func()) func() {
 	return func() {
 		if err := b.release(); err != nil {
-			b.host.fail(err)
+			b.host.Fail(err)
 		} else if done != nil {
 			done()
 		}

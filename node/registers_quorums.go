@@ -61,7 +61,7 @@ func (r *Registers) judgeQuorums(p process.ID, i link.Introduction) error {
 	_, _, missesOwn := caspaxos.Disjoint(theirs.Prepare, own.Accept)
 	// Earlier builds have let such founders vote together, and an upgrade must not part them. A peer that
 	// has changed its settings since has not voted, so that peer refuses the link itself.
-	directory, _ := r.storage.Seen(p)
+	directory, _ := r.host.Storage.Seen(p)
 	established := directory != "" && r.binding.voted.Load()
 	if (missesTheirs || missesOwn) && !established {
 		return quorumsError{difference}

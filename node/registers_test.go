@@ -74,7 +74,7 @@ func (c *registersCluster) open(ids ...process.ID) {
 		r, err := OpenRegisters(config)
 		require.NoError(c.t, err)
 		c.running[id] = r
-		c.relays[id].Point(r.Addr().String(), r.ended)
+		c.relays[id].Point(r.Addr().String(), r.host.Ended)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/wait"
+	"paxon/node/internal/founding"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -34,7 +35,7 @@ func (c Config) founders() string {
 	if c.Join {
 		return joined
 	}
-	return names(c.ids())
+	return founding.Names(c.ids())
 }
 
 func (n *Node) newRoster() {
@@ -62,7 +63,7 @@ func (n *Node) configured() {
 		// configuration would need a quorum of the earlier members, and would refuse the later ones.
 		n.inbox.Post(func() { n.loop.parts.TOB().CheckpointSoon() })
 	}
-	n.voters.Store(&c.Members)
+	n.host.Guard.SetVoters(c.Members)
 	before := r.latest.Swap(&c)
 	if before.Epoch == c.Epoch {
 		return
@@ -78,7 +79,7 @@ func (n *Node) configured() {
 	for _, p := range c.Learners {
 		for _, old := range c.Named(c.Home(p).Label.Name) {
 			if inherits(c, p, old) && n.address(c, old) == n.address(c, p) {
-				n.links.StopDialing(old) // Its successor would answer.
+				n.host.Links.StopDialing(old) // Its successor would answer.
 			}
 		}
 	}
@@ -102,7 +103,7 @@ func (n *Node) reach(p process.ID, address string) {
 	address = cmp.Or(n.config.Addresses[p], address)
 	n.roster.book[p] = address
 	n.loop.Network.Add(p)
-	n.links.Add(p, address)
+	n.host.Links.Add(p, address)
 }
 
 // peers returns the other processes that this one should be connected to. It runs on the event loop.
@@ -117,18 +118,8 @@ func (n *Node) peers() []process.ID {
 // directoryOf returns the name of the directory that a process was first seen with, empty if it never was.
 func (n *Node) directoryOf(p process.ID) string {
 	if p == n.id {
-		return n.storage.Directory()
+		return n.host.Storage.Directory()
 	}
-	first, _ := n.storage.Seen(p)
+	first, _ := n.host.Storage.Seen(p)
 	return first
-}
-
-// leave stops a process that the cluster has removed.
-func (n *Node) leave() {
-	if n.Err() == nil {
-		n.log.Info("this process was removed from the cluster, and stops: its directory may be deleted " +
-			"once the others serve with all data")
-		n.halt(ErrRemoved)
-		go n.release() //nolint:errcheck // Close gives the same error.
-	}
 }

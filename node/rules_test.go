@@ -10,12 +10,12 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
-	"golang.org/x/sync/semaphore"
 
 	"paxon/caspaxos"
 	"paxon/internal/claims"
 	"paxon/internal/logqueue"
 	"paxon/node/backup"
+	"paxon/node/internal/host"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -178,10 +178,12 @@ func TestRegistersTellAStallFromTheirEnd(t *testing.T) {
 }
 
 func TestAChangeThatWaitsForRoomEndsWithItsContext(t *testing.T) {
-	r := &Registers{running: newRunning(1, logqueue.Wrap(testLogger()), nil), room: semaphore.NewWeighted(0)}
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	require.ErrorIs(t, r.wait(ctx), context.Canceled)
+	r := &Registers{running: newRunning(1, logqueue.Wrap(testLogger()))}
+	r.room = newRoom(tob.Limits{Pending: 1})
+	require.NoError(t, r.room.drain(t.Context()))
+	ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+	defer cancel()
+	require.ErrorIs(t, r.Submit(ctx, "key", nil, nil), context.DeadlineExceeded)
 }
 
 func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
@@ -190,7 +192,7 @@ func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
 		Add: []process.ID{4}, Remove: []process.ID{3},
 		Addresses: map[process.ID]string{4: c.relays[3].Address()},
 	}
-	refusal, err := ask(c.ctx, n.running, func() error { return n.checkEdit(e, e.ofBroadcast()) })
+	refusal, err := host.Ask(c.ctx, n.host, func() error { return n.checkEdit(e, e.ofBroadcast()) })
 	require.NoError(t, err)
 	require.NoError(t, refusal)
 }
@@ -198,7 +200,7 @@ func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
 func TestTheOnlyAccusationIsTheReasonOfALostDirectory(t *testing.T) {
 	_, n := lonely(t, nil)
 	refusal := &link.RefusedError{Peer: 2}
-	n.accused(2, refusal)
+	n.host.Guard.Accused(2, refusal)
 	<-n.Done()
 	var lost *LostDirectoryError
 	require.ErrorAs(t, n.Err(), &lost)

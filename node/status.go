@@ -7,6 +7,7 @@ import (
 
 	"paxon/internal/deep"
 	"paxon/node/disks"
+	"paxon/node/internal/host"
 	"paxon/node/internal/order"
 	"paxon/node/link"
 	"paxon/node/storage"
@@ -96,22 +97,22 @@ type Interval = order.Interval
 
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
 func (n *Node) Status(ctx context.Context) (Status, error) {
-	s, err := ask(ctx, n.running, n.status)
+	s, err := host.Ask(ctx, n.host, n.status)
 	return deep.Copy(s), err
 }
 
 // status runs on the loop.
 func (n *Node) status() Status {
-	first, next := n.storage.History.Bounds()
+	first, next := n.host.Storage.History.Bounds()
 	s := Status{
 		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
-		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
+		Incarnation: n.host.Storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
 		FirstBatch: n.Restores().Shown(first), NextBatch: next, LastChange: n.loop.change,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Clients: n.loop.parts.TOB().Clients(),
 		Healthy: n.loop.Store.Healthy(),
-		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
-		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(), Directories: n.directories(),
+		Links:   n.host.Links.Stats(), Storage: n.host.Storage.Stats(), Uptime: time.Since(n.begun),
+		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(), Directories: n.Directories(),
 	}
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.Held()
@@ -134,24 +135,4 @@ func (n *Node) status() Status {
 		})
 	}
 	return s
-}
-
-// Healthy returns nil if the event loop answers before ctx ends and the disk makes progress. Of shared disks
-// a majority must work. The error is that of Gone, a *StalledError, ErrClosed or the failure of the process.
-func (n *Node) Healthy(ctx context.Context) error {
-	if err := n.Gone(); err != nil && n.Err() == nil {
-		return err
-	}
-	s, err := n.Status(ctx)
-	switch {
-	case err == nil && !s.Healthy:
-		return &StalledError{"an fsync has not ended for seconds, and makes no progress: check the disk"}
-	case err == nil:
-		return n.attachments.each(attachment.healthy)
-	case ctx.Err() != nil && n.Err() == nil:
-		return &StalledError{
-			"the event loop does not answer: it is overloaded, or a callback or the disk blocks it",
-		}
-	}
-	return err
 }

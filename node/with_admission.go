@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"paxon/node/internal/greeting"
+	"paxon/node/internal/host"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/tob"
@@ -37,13 +38,13 @@ func (e *removedError) Is(target error) bool {
 
 // newest returns the newest configuration to a greeting, once the stored ones are read.
 func (a *admission) newest() *tob.Configuration {
-	<-a.node.built
+	_ = a.node.host.Built() // The links close after a failure.
 	return a.node.roster.latest.Load()
 }
 
 func (a *admission) links(c *link.Config, rules *greeting.Rules) {
 	n, firstSeen := a.node, rules.Directory.Recognize
-	c.Features = append(c.Features, featureMembers, featureLabels, featureFullTable)
+	c.Features = append(c.Features, host.FeatureMembers, host.FeatureLabels, host.FeatureFullTable)
 	c.Admit = a.admitStranger
 	a.heedRefusals(c)
 	rules.Members = greeting.Rule{
@@ -78,8 +79,9 @@ func (a *admission) heedRefusals(c *link.Config) {
 		n.inbox.Post(func() {
 			_, next := n.Bounds()
 			// The address of a retired peer may belong to a second cluster.
-			if !slices.Contains(a.newest().Retired, err.Peer) && n.heed(n.config, err, next > 1) {
-				n.leave()
+			retired := slices.Contains(a.newest().Retired, err.Peer)
+			if !retired && n.host.Guard.HandleRefusal(err, next > 1) {
+				n.host.Leave()
 			}
 		})
 	}
@@ -118,10 +120,9 @@ func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
 	if slices.Contains(a.newest().Retired, p) {
 		return &removedError{process: p}
 	}
-	return a.node.admitLater(a, a.node.config.membersCommand(), p, i)
+	later := i.Epoch > a.newest().Epoch
+	return a.node.admitLater(p, i.Address, later, a.node.config.membersCommand(), a.welcome)
 }
-
-func (a *admission) trails(i link.Introduction) bool { return i.Epoch > a.newest().Epoch }
 
 func (a *admission) welcome(p process.ID, address string) {
 	if a.node.roster.book[p] == "" {

@@ -50,7 +50,7 @@ func (n *Node) attachFollowers(v seasons.Variant) {
 
 func (f *followers) open(*wire.Codec) (err error) {
 	n := f.node
-	f.fs = n.home.Storage.FS
+	f.fs = n.host.Dir.FS
 	if f.noted, err = notedFollowers(f.fs, n.config.Dir); err != nil {
 		return err
 	}

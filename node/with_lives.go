@@ -1,8 +1,6 @@
 package node
 
 import (
-	"fmt"
-
 	"paxon/internal/report"
 	"paxon/omega"
 	"paxon/process"
@@ -33,14 +31,14 @@ func (l *lives) built(h seasons.Host, t *tob.TOB) {
 func (l *lives) status(s *Status) {
 	switch v := l.count(); {
 	case v.Ended:
-		s.outvoted = &StalledError{fmt.Sprintf(votesLost, v.Lost)}
+		s.outvoted = stalled(votesLost, v.Lost)
 	case l.node.steward.Voteless():
-		s.voteless = &StalledError{fmt.Sprintf("%v has restarted, and does not vote yet: stop no other "+
-			"process; if this lasts, see its log and the status of the others", s.Process)}
+		s.voteless = stalled("%v has restarted, and does not vote yet: stop no other "+
+			"process; if this lasts, see its log and the status of the others", s.Process)
 	case v.Short:
-		s.outvoted = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
+		s.outvoted = stalled("a decision needs more votes, and %v hears only those of %v: "+
 			"start or reconnect the others, and restart none that runs; if they are lost for good, %s",
-			s.Process, v.Heard, restoreAdvice)}
+			s.Process, v.Heard, restoreAdvice)
 	}
 }
 

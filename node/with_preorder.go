@@ -13,7 +13,7 @@ func (n *Node) stampPreorder() error {
 	if n.loop.parts.TOB().Preorder == nil {
 		return nil
 	}
-	return n.storage.Preorder()
+	return n.host.Storage.Preorder()
 }
 
 // preordered reports whether the process had a preorder. In a directory of an older build, only the

@@ -8,7 +8,7 @@ import (
 )
 
 // An auxiliary votes from the configuration that adds it, so that configuration must name its directory: see
-// impostors.go. The process that makes the edit therefore dials a new auxiliary first.
+// peers.go. The process that makes the edit therefore dials a new auxiliary first.
 
 // findAuxiliary is tob.Editing.Find. It runs on the event loop.
 func (n *Node) findAuxiliary(p process.ID, address string) (directory string) {
@@ -25,7 +25,7 @@ func (n *Node) endSearch(e Edit) {
 	known := n.roster.configurations.Latest().Processes()
 	for _, p := range e.Add {
 		if n.roster.sought[p] != "" && !slices.Contains(known, p) {
-			n.links.StopDialing(p)
+			n.host.Links.StopDialing(p)
 			delete(n.roster.book, p)
 		}
 		delete(n.roster.sought, p)

@@ -7,6 +7,7 @@ import (
 	"paxon/internal/curable"
 	"paxon/internal/durable"
 	"paxon/node/disks"
+	"paxon/node/internal/dirguard"
 	"paxon/node/internal/greeting"
 	"paxon/node/link"
 	"paxon/node/memory"
@@ -57,7 +58,7 @@ func (m *segments) open(*wire.Codec) (err error) {
 // so no greeting can do that.
 func (m *segments) checkFirstUse() error {
 	n := m.node
-	if used, err := n.storage.Shares(); used || err != nil {
+	if used, err := n.host.Storage.Shares(); used || err != nil {
 		return err
 	}
 	if m.set.Entered(n.id) {
@@ -77,12 +78,12 @@ func (m *segments) checkFirstUse() error {
 func (c Config) usedShare() error {
 	return fmt.Errorf("node: the directory %s is new, but %v has used the segments in %s before: %s; "+
 		"a new or restored cluster needs new segments",
-		c.Dir, c.Process, c.Memory, restore("leave it down: the others go on without it"))
+		c.Dir, c.Process, c.Memory, dirguard.Remedy("leave it down: the others go on without it"))
 }
 
 // share binds the directory to the segments.
 func (m *segments) share() error {
-	err := m.node.storage.Share(m.set.Name())
+	err := m.node.host.Storage.Share(m.set.Name())
 	if other, is := errors.AsType[*storage.AgreedError](err); is {
 		return &ConfigError{
 			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,

@@ -93,7 +93,7 @@ func TestAnUpgradeHoldsBackOnlyAProcessThatWouldNotStart(t *testing.T) {
 	const open = "no credential, so any machine that reaches"
 	require.Contains(t, read(t, "../../internal/exposure/port.go"), open)
 	const unmounted = "that is not mounted"
-	require.Contains(t, read(t, "../../node/unmounted.go"), unmounted)
+	require.Contains(t, read(t, "../../node/internal/dirguard/gone.go"), unmounted)
 	mocks := t.TempDir()
 	for name, script := range map[string]string{
 		"systemctl": `case "$*" in

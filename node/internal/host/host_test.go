@@ -1,4 +1,4 @@
-package node
+package host
 
 import (
 	"errors"
@@ -10,7 +10,7 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/logqueue"
+	"paxon/internal/services"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -21,12 +21,12 @@ type record struct{ N uint64 }
 
 // A process that reads its log for long logs its progress every few seconds, in segments and in records. One
 // that is done soon does not.
-func TestPace(t *testing.T) {
+func TestProgress(t *testing.T) {
 	codec, err := wire.New(wire.Vmihailenco, record{})
 	require.NoError(t, err)
 	rec, err := codec.Append(nil, record{})
 	require.NoError(t, err)
-	for step, want := range map[time.Duration][]string{0: nil, paceTime: {
+	for step, want := range map[time.Duration][]string{0: nil, progressTime: {
 		"reading the log: 1 of 1", "reading what is stored: 1024 of 2048",
 		"reading what is stored: 2048 of 2048",
 	}} {
@@ -42,16 +42,16 @@ func TestPace(t *testing.T) {
 		require.NoError(t, errors.Join(<-forced, written.Close()))
 
 		log, hook := test.NewNullLogger()
-		r, now := newRunning(1, logqueue.Wrap(log), nil), time.Now()
-		r.now = func() time.Time {
+		h, now := New(1, log, services.Set{}), time.Now()
+		h.now = func() time.Time {
 			now = now.Add(step)
 			return now
 		}
-		require.NoError(t, r.openStorage("p1", id, options, seasons.Paxos()))
-		r.newLoop(plan{variant: seasons.Paxos(), records: codec})
-		r.core.Store.Stored(1, func(uint64, process.Record) bool { return true })
-		require.NoError(t, errors.Join(r.core.Store.Err(), r.storage.Close()))
-		r.services.Lines.Drain()
+		p := Plan{Variant: seasons.Paxos(), Identity: id, Records: codec, Dir: "p1", Storage: options}
+		require.NoError(t, h.openStorage(p))
+		h.newLoop(p)
+		h.Loop.Store.Stored(1, func(uint64, process.Record) bool { return true })
+		require.NoError(t, errors.Join(h.Loop.Store.Err(), h.Storage.Close()))
 		var told []string
 		for _, e := range hook.AllEntries() {
 			told = append(told, fmt.Sprintf("%s: %v of %v", e.Message, e.Data["done"], e.Data["of"]))

@@ -1,9 +1,9 @@
-package node
+package founding
 
 import (
 	"cmp"
-	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"paxon/internal/report"
@@ -15,69 +15,33 @@ const remindTime = time.Second
 
 const foundersManual = `see "Founders" in docs/members.md`
 
-// Founding returns a *StalledError while this process is a founder that waits for the other founders or for
-// Init, and nil afterwards. The error says what it awaits. Such a process has never voted.
-func (r *running) Founding() error {
-	if !r.founding.waits.Load() {
-		return nil
-	}
-	return &StalledError{r.founding.reason()}
-}
-
-// AwaitFounding waits until Founding returns nil. The error is ErrClosed, the failure of the process, or that
-// of ctx together with that of Founding.
-func (r *running) AwaitFounding(ctx context.Context) error {
-	if !r.founding.waits.Load() {
-		return nil
-	}
-	select {
-	case <-r.founding.founded:
-		return nil
-	case <-r.Done():
-		return r.Err()
-	case <-ctx.Done():
-		return r.withFounding(r.cause(ctx))
-	}
-}
-
-// withFounding adds the error of Founding, if there is one.
-func (r *running) withFounding(err error) error {
-	if why := r.Founding(); why != nil {
-		return fmt.Errorf("%w (%w)", err, why)
-	}
-	return err
-}
-
 // remind logs each new reason for waiting, and repeats the offer. It runs on a goroutine of its own.
-func (f *founding) remind() {
+func (f *Founding) remind() {
 	ticks := time.NewTicker(remindTime)
 	defer ticks.Stop()
 	logged := ""
 	for {
 		select {
 		case <-ticks.C:
-		case <-f.founded:
+		case <-f.done:
 			return
-		case <-f.host.Done():
+		case <-f.Stopped.Done():
 			return
 		}
-		if reason := f.reason(); reason != logged && f.waits.Load() {
+		if reason := f.Reason(); reason != logged && f.Waits() {
 			logged = reason
-			f.host.log.Warn(reason)
+			f.Log.Warn(reason)
 		}
-		_, _ = ask(f.host.stopped, f.host, func() bool { // It fails only once the process has stopped.
-			f.tellAll()
-			return true
-		})
+		_ = f.Do(f.Stopped, f.tellAll) // It fails only once the process has stopped.
 	}
 }
 
-// reason says why the founder waits, and what to do. Any goroutine may call it.
-func (f *founding) reason() string {
+// Reason says why the founder waits, and what to do. Any goroutine may call it.
+func (f *Founding) Reason() string {
 	absent := f.absent()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	waits := fmt.Sprintf("%v is on %s, and %s", f.host.id, f.origin(), report.Founding)
+	waits := fmt.Sprintf("%v is on %s, and %s", f.Self, f.origin(), report.Founding)
 	if why := f.calledBy(); why != "" {
 		return waits + ": " + why
 	}
@@ -90,11 +54,11 @@ func (f *founding) reason() string {
 	}
 	return fmt.Sprintf("%s: if the cluster is new, run \"paxon init\" once, at one founder; otherwise stop "+
 		"%v, and look for the missing directories: correct dir or the mount%s: %s",
-		waits, f.host.id, fact, foundersManual)
+		waits, f.Self, fact, foundersManual)
 }
 
 // origin describes the directory of this founder.
-func (f *founding) origin() string {
+func (f *Founding) origin() string {
 	if f.restored {
 		return "a restored directory"
 	}
@@ -103,7 +67,7 @@ func (f *founding) origin() string {
 
 // hasRun describes the case in which this founder is on the wrong directory. A restored one has usually run
 // in the old cluster, which does no harm.
-func (f *founding) hasRun() string {
+func (f *Founding) hasRun() string {
 	if f.restored {
 		return "has run in the restored cluster before"
 	}
@@ -112,30 +76,30 @@ func (f *founding) hasRun() string {
 
 // obstacle returns what keeps the founders from agreeing, apart from a missing permission, and what to do.
 // The fact is empty if none is known. The caller has locked mu.
-func (f *founding) obstacle(absent []process.ID) (fact, advice string) {
-	ranBefore := fmt.Sprintf("if %v %s, stop it, and correct dir or the mount", f.host.id, f.hasRun())
-	missing := "it is not connected to " + names(absent)
+func (f *Founding) obstacle(absent []process.ID) (fact, advice string) {
+	ranBefore := fmt.Sprintf("if %v %s, stop it, and correct dir or the mount", f.Self, f.hasRun())
+	missing := "it is not connected to " + Names(absent)
 	switch {
 	case len(absent) > 0 && f.clusterExists():
 		return missing, fmt.Sprintf("%s; otherwise keep peers as it is, because the cluster exists already: "+
 			"start the missing founders, or replace %v by a process with a new number: %s",
-			ranBefore, f.host.id, foundersManual)
-	case len(absent) > 0 && len(f.charter) > 0:
+			ranBefore, f.Self, foundersManual)
+	case len(absent) > 0 && f.phase() >= agreeing:
 		return missing, "start all founders on the directories that they have just used; if one is lost, " +
 			foundersManual
 	case len(absent) > 0:
 		return missing, ranBefore + "; otherwise start all founders, or, if the cluster has never served, " +
 			"list only the present ones under peers and add the others later: first " + foundersManual
-	case f.listens:
+	case f.Listens():
 		return fmt.Sprintf("it listens for %v whether a member knows it", listeningTime), ranBefore
 	}
 	for _, p := range f.others() {
 		switch o, told := f.offers[p]; {
-		case !told || o.accepts() || o.Terms == f.terms:
+		case !told || o.accepts() || o.Terms == f.Terms:
 		case o.Terms == "":
 			return fmt.Sprintf("the file of %v has join", p), foundersManual
 		default:
-			return fmt.Sprintf("its founders are %s, and those of %v are %.200s", f.terms, p, o.Terms),
+			return fmt.Sprintf("its founders are %s, and those of %v are %.200s", f.Terms, p, o.Terms),
 				"correct the wrong file; a newcomer needs join"
 		}
 	}
@@ -149,12 +113,21 @@ func (f *founding) obstacle(absent []process.ID) (fact, advice string) {
 
 // clusterExists reports whether another founder has told that it votes. A shorter list of peers could then
 // found a second cluster. The caller has locked mu.
-func (f *founding) clusterExists() bool {
+func (f *Founding) clusterExists() bool {
 	for _, o := range f.offers {
-		founded := !o.Waits && len(o.Directories) > 0
-		if founded || o.accepts() {
+		votes := !o.Waits && len(o.Directories) > 0
+		if votes || o.accepts() {
 			return true
 		}
 	}
 	return false
+}
+
+// Names returns processes in ascending order as text to compare.
+func Names(list []process.ID) string {
+	all := make([]string, len(list))
+	for i, id := range list {
+		all[i] = id.String()
+	}
+	return strings.Join(all, ", ")
 }

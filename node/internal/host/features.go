@@ -1,4 +1,4 @@
-package node
+package host
 
 import (
 	"slices"
@@ -9,14 +9,14 @@ import (
 // A feature is a word by which a build tells its peers what it can do: see link.Config.Features. The last
 // release has all of these. It asks its peers for them, so a process must keep announcing them.
 const (
-	featureMembers    = "members"    // It knows configurations.
-	featureLabels     = "labels"     // It reads members.LabelledFormat.
-	featureFailover   = "failover"   // It has package omega/failover.
-	featureProbes     = "probes"     // It answers the probes of package retransmit.
-	featureStreams    = "streams"    // Its Registers can serve streams.
-	featureHeartbeats = "heartbeats" // Its Registers send heartbeats.
-	featureCharter    = "charter"    // It answers the offer of a charter.
-	featureFullTable  = "full-table" // It knows the second rule for a full table of clients.
+	FeatureMembers    = "members"    // It knows configurations.
+	FeatureLabels     = "labels"     // It reads members.LabelledFormat.
+	FeatureFailover   = "failover"   // It has package omega/failover.
+	FeatureProbes     = "probes"     // It answers the probes of package retransmit.
+	FeatureStreams    = "streams"    // Its Registers can serve streams.
+	FeatureHeartbeats = "heartbeats" // Its Registers send heartbeats.
+	FeatureCharter    = "charter"    // It answers the offer of a charter.
+	FeatureFullTable  = "full-table" // It knows the second rule for a full table of clients.
 	featureInquiries  = "inquiries"  // It answers the questions of package inquiry.
 )
 
@@ -24,8 +24,8 @@ const (
 // The code takes them for granted.
 func requireReleasedFeatures(c *link.Config) {
 	released := []string{
-		featureMembers, featureLabels, featureFailover, featureProbes, featureStreams, featureHeartbeats,
-		featureCharter, featureFullTable, featureInquiries,
+		FeatureMembers, FeatureLabels, FeatureFailover, FeatureProbes, FeatureStreams, FeatureHeartbeats,
+		FeatureCharter, FeatureFullTable, featureInquiries,
 	}
 	released = slices.DeleteFunc(released, func(f string) bool { return !slices.Contains(c.Features, f) })
 	others := c.Require

@@ -10,17 +10,21 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/lookup"
+	"paxon/internal/origin"
+	"paxon/node/backup"
+	"paxon/node/internal/founding"
+	"paxon/node/internal/host"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/tob"
 )
 
 // An empty directory cannot tell a first start from a lost disk. The charter keeps a founder from voting
-// while another one has its directory: see charter.go. Founders that are all on empty directories wait for a
-// person: see Init. But that person may be wrong, and with AutoInit, or in a Go program on loopback, nobody
-// is asked. So these things also stand against a second cluster of the same name:
+// while another one has its directory: see package founding. Founders that are all on empty directories wait
+// for a person: see Init. But that person may be wrong, and with AutoInit, or in a Go program on loopback,
+// nobody is asked. So these things also stand against a second cluster of the same name:
 //
-//   - No start happens below a volume that is not mounted: see checkMounted.
+//   - No start happens below a volume that is not mounted: see Config.obstacle.
 //   - A founder with Joining asks those members first, and does not start if they know its number.
 //   - Each first start of a founder is a warning in the log.
 //   - The members keep dialling the retired processes in their Peers. A founder that is refused by a process
@@ -111,22 +115,72 @@ func (n *Node) ran(c tob.Configuration) []process.ID {
 	return ascending(ran)
 }
 
-// logFounding warns of the first start of a founder. One that waits for Init has a warning of its own.
-func (r *running) logFounding(c Config) {
-	if c.Join || r.storage.Incarnation() > 1 || r.founding.needsInit {
-		return
+// offer is a founding.Offer on the links. Greetings compare the package and the name of this type.
+type offer founding.Offer
+
+// WireTag makes offer an added type.
+func (offer) WireTag() uint16 { return 3010 }
+
+// Offer implements host.Offered.
+func (o offer) Offer() founding.Offer { return founding.Offer(o) }
+
+// Init says that the cluster is new, and lets this process found it. Call it once, at one founder, when a
+// person asks for that, as "paxon init" does. Never call it at each start: founders whose directories are
+// missing would then begin a second cluster.
+//
+// Founders on empty directories need Init if their links are beyond loopback or they have Config.AwaitInit,
+// unless they have Config.AutoInit. It does not wait: see AwaitFounding. The permission ends with this start
+// of the process. If the cluster is founded already, Init does nothing.
+//
+// Init fails at a process that joins. It also fails if a process that is no founder has called this one, and
+// could not check its directory, as with another secret. That caller may belong to the existing cluster.
+func (r *running) Init() error {
+	if err := r.Err(); err != nil {
+		return err
 	}
-	r.log.WithFields(logrus.Fields{"cluster": c.Cluster, "founders": c.founders()}).Warnf(
-		"founding a new cluster on %s: if this process %s, stop it now: "+
-			`see "A machine is lost" in docs/recovery.md`, r.founding.origin(), r.founding.hasRun())
+	return r.host.Founding.Init()
 }
 
-// retire ends the dialling of a retired process, unless its file may still found a cluster. It runs on the
-// event loop.
-func (r *running) retire(p process.ID, staying []process.ID, peers, book map[process.ID]string) {
-	if peers[p] == "" || slices.ContainsFunc(staying, func(q process.ID) bool { return book[q] == book[p] }) {
-		r.links.StopDialing(p)
-	} else {
-		r.links.DialSeldom(p)
+// AwaitsInit reports whether this process is a founder that waits, and has no permission to found its
+// cluster. Another founder may have one. See Init.
+func (r *running) AwaitsInit() bool { return r.host.Founding.AwaitsInit() }
+
+// Founding returns a *StalledError while this process is a founder that waits for the other founders or for
+// Init, and nil afterwards. The error says what it awaits. Such a process has never voted.
+func (r *running) Founding() error {
+	if !r.host.Founding.Waits() {
+		return nil
 	}
+	return &StalledError{r.host.Founding.Reason()}
+}
+
+// AwaitFounding waits until Founding returns nil. The error is ErrClosed, the failure of the process, or that
+// of ctx together with that of Founding.
+func (r *running) AwaitFounding(ctx context.Context) error {
+	if !r.host.Founding.Waits() {
+		return nil
+	}
+	_, err := host.Await(ctx, r.host, r.host.Founding.Done())
+	if err != nil && r.Err() == nil {
+		return r.withFounding(err)
+	}
+	return err
+}
+
+// withFounding adds the error of Founding, if there is one.
+func (r *running) withFounding(err error) error {
+	if why := r.Founding(); why != nil {
+		return fmt.Errorf("%w (%w)", err, why)
+	}
+	return err
+}
+
+// restored is founding.Host.Restored. Under the name of a restored cluster, no other directory starts: see
+// checkRestored.
+func (c Config) restored() (bool, error) {
+	if id, _ := backup.Origin(c.Cluster); id != "" {
+		return true, nil
+	}
+	begun, err := origin.Read(c.dir().FS, c.Dir)
+	return begun.Backup != "", err
 }

@@ -1,4 +1,4 @@
-package node
+package dirguard
 
 import (
 	"cmp"
@@ -13,7 +13,19 @@ import (
 
 	"paxon/internal/durable"
 	"paxon/internal/text"
+	"paxon/node/internal/order"
 )
+
+// Dir is the directory of a process, or a folder in it.
+type Dir struct {
+	FS   vfs.FS
+	Path string
+}
+
+func (d Dir) file(name string) string { return d.FS.PathJoin(d.Path, name) }
+
+// ofLog returns the folder of the log, which may be a copy in a sound directory.
+func (d Dir) ofLog() Dir { return Dir{d.FS, d.file("log")} }
 
 // A process that has found its own order to be wrong must not serve it again. A supervisor would restart it,
 // and it would answer clients until it finds that out once more. So it leaves a file that bars later starts.
@@ -52,102 +64,90 @@ func wayBack(reason string) string {
 
 // barredFile is the content of that file. Any file of the name bars a start, also one that cannot be read.
 type barredFile struct {
-	Format   int            `json:"format"`
-	Reason   string         `json:"reason"`
-	Diverged *DivergedError `json:"diverged,omitempty"`
+	Format   int                  `json:"format"`
+	Reason   string               `json:"reason"`
+	Diverged *order.DivergedError `json:"diverged,omitempty"`
 }
 
-// diverged stops the process for good. It runs on the event loop.
-func (n *Node) diverged(e *DivergedError) { n.bar(e, e) }
+// Diverged stops the process for good. It runs on the event loop.
+func (g *Guard) Diverged(e *order.DivergedError) { g.bar(e, e) }
 
 // bar stops the process, and bars its directory. It runs on the event loop, so nothing is served meanwhile.
-func (r *running) bar(why error, diverged *DivergedError) {
-	if err := r.home.writeBarred(why, diverged); err != nil {
-		_, path := r.home.path(barredName)
+func (g *Guard) bar(why error, diverged *order.DivergedError) {
+	if err := g.Dir.writeBarred(why, diverged); err != nil {
+		path := g.Dir.file(barredName)
 		why = fmt.Errorf("%w; do not start it again, since %s cannot be written: %w", why, path, err)
 	}
 	if diverged == nil {
 		why = fmt.Errorf("%w; %s", why, wayBack(why.Error()))
 	}
-	r.fail(why)
+	g.Fail(why)
 }
 
-func (c Config) writeBarred(why error, diverged *DivergedError) error {
+func (d Dir) writeBarred(why error, diverged *order.DivergedError) error {
 	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
 	if err != nil {
 		return err
 	}
-	fs, path := c.path(barredName)
-	err = durable.Replace(fs, path, content)
+	path := d.file(barredName)
+	err = durable.Replace(d.FS, path, content)
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return durable.Replace(fs, path, nil) // An empty file bars too, and needs no block.
+		return durable.Replace(d.FS, path, nil) // An empty file bars too, and needs no block.
 	}
 	return err
 }
 
 // barUnlessBarred bars the directory. An earlier reason stays.
-func (c Config) barUnlessBarred(why error) error {
-	fs, path := c.path(barredName)
-	if _, err := fs.Stat(path); !errors.Is(err, os.ErrNotExist) {
+func (d Dir) barUnlessBarred(why error) error {
+	if _, err := d.FS.Stat(d.file(barredName)); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	return c.writeBarred(why, nil)
+	return d.writeBarred(why, nil)
 }
 
 // liftBarOfCopy removes the file that bars the directory, if its reason is a copy.
-func (c Config) liftBarOfCopy() error {
-	b, _ := c.readBarred() // A file that cannot be read has no reason, and stays.
+func (d Dir) liftBarOfCopy() error {
+	b, _ := d.readBarred() // A file that cannot be read has no reason, and stays.
 	if !strings.Contains(b.Reason, copiedWhileRunning) {
 		return nil
 	}
-	fs, path := c.path(barredName)
-	if err := fs.Remove(path); err != nil {
+	if err := d.FS.Remove(d.file(barredName)); err != nil {
 		return err
 	}
-	return durable.SyncDir(fs, c.Dir)
+	return durable.SyncDir(d.FS, d.Path)
 }
 
 // deniesAllNames reports whether this user may look up no file of the directory. It tries one that each start
 // must read.
-func (c Config) deniesAllNames() bool {
-	fs, path := c.path("identity.json")
-	_, err := fs.Stat(path)
+func (d Dir) deniesAllNames() bool {
+	_, err := d.FS.Stat(d.file("identity.json"))
 	return errors.Is(err, os.ErrPermission)
 }
 
-// checkBarred returns why the directory is barred, or nil. In doubt it is barred.
-func (c Config) checkBarred() error { return cmp.Or(c.checkBar(), c.withinLog().checkBar()) }
+// CheckBarred returns why the directory is barred, or nil. In doubt it is barred.
+func (d Dir) CheckBarred() error { return cmp.Or(d.checkBar(), d.ofLog().checkBar()) }
 
-// within returns the configuration for the bar of another folder.
-func (c Config) within(folder string) Config { return Config{Dir: folder, Storage: c.Storage} }
-
-// withinLog is within for the folder of the log, which may be a copy in a sound directory.
-func (c Config) withinLog() Config {
-	_, folder := c.path("log")
-	return c.within(folder)
-}
-
-// checkBar is checkBarred for the one folder Dir.
-func (c Config) checkBar() error {
-	fs, path := c.path(barredName)
-	_, err := fs.Stat(path)
+// checkBar is CheckBarred for this one folder.
+func (d Dir) checkBar() error {
+	path := d.file(barredName)
+	_, err := d.FS.Stat(path)
 	switch {
 	case errors.Is(err, os.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
 		return nil
-	case errors.Is(err, os.ErrPermission) && c.deniesAllNames():
+	case errors.Is(err, os.ErrPermission) && d.deniesAllNames():
 		return nil // The storage refuses that directory, and says what to do.
 	case err != nil:
 		return fmt.Errorf("node: cannot tell whether %s bars the start: %w: expected a file that can be "+
 			"read, or none: check the disk, and start again", path, err)
 	}
-	why := c.whyBarred()
+	why := d.whyBarred()
 	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, why)
 }
 
 // whyBarred returns the reason in the file that bars the directory, with the steps for the operator. If the
 // file cannot be read, it returns that error. The result is never nil.
-func (c Config) whyBarred() error {
-	b, err := c.readBarred()
+func (d Dir) whyBarred() error {
+	b, err := d.readBarred()
 	if err != nil {
 		return fmt.Errorf("its reason cannot be read (%w): keep the file, and see %s", err, stopsManual)
 	}
@@ -160,19 +160,12 @@ func (c Config) whyBarred() error {
 	return fmt.Errorf("%s; %s", text.OneLine(reason), wayBack(reason))
 }
 
-func (c Config) readBarred() (barredFile, error) {
-	fs, path := c.path(barredName)
-	f, err := fs.Open(path)
+func (d Dir) readBarred() (barredFile, error) {
+	f, err := d.FS.Open(d.file(barredName))
 	if err != nil {
 		return barredFile{}, err
 	}
 	var b barredFile
 	err = json.NewDecoder(f).Decode(&b)
 	return b, errors.Join(err, f.Close())
-}
-
-// path returns where a file of the process's directory is.
-func (c Config) path(name string) (vfs.FS, string) {
-	fs := cmp.Or(c.Storage.FS, vfs.Default)
-	return fs, fs.PathJoin(c.Dir, name)
 }
