@@ -1,10 +1,12 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
 	"slices"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -187,3 +189,65 @@ func (n *Node) admission(a Applicant) (p planned) {
 	}
 	return p
 }
+
+// amend asks for an edit that is bound to one configuration, and waits until that has a successor. The
+// successor may come from another edit, so the caller looks at it and plans again. The errors are those of
+// Edit.
+func (n *Node) amend(ctx context.Context, c tob.Configuration, edit tob.Edit) error {
+	if err := n.editing.Acquire(ctx, 1); err != nil {
+		return n.host.Cause(ctx)
+	}
+	defer n.editing.Release(1)
+	attempting, cancel := context.WithCancel(ctx)
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		defer cancel()
+		_ = n.awaitConfiguration(attempting, func(now tob.Configuration) bool { return now.Epoch > c.Epoch })
+	}()
+	_, err := n.attempt(attempting, Edit{Remove: edit.Remove, Addresses: edit.Addresses}, edit)
+	cancel()
+	<-ended
+	if n.roster.latest.Load().Epoch > c.Epoch {
+		return nil
+	}
+	return n.explainWait(ctx, err)
+}
+
+// startSteward starts the steward, if there is one. It runs on the event loop.
+func (n *Node) startSteward() {
+	if n.steward == nil {
+		return
+	}
+	c := steward.Config{
+		Name: n.config.Name, Meta: n.config.Meta,
+		Patience: n.patience(), ReplaceAfter: cmp.Or(n.config.ReplaceAfter, defaultReplaceAfter),
+		Ask: n.askAsSteward, Tell: n.logSteward, Told: n.roster.told.Load,
+	}
+	if n.config.Joining.claim != "" {
+		c.Address = n.config.Peers[n.id]
+	}
+	n.steward.Start(c)
+}
+
+// askAsSteward is steward.Config.Ask.
+func (n *Node) askAsSteward(e tob.Edit, ended func(error)) (cancel func()) {
+	err := n.checkEdit(Edit{Remove: e.Remove, Addresses: e.Addresses}, e)
+	if err != nil {
+		ended(err)
+		return func() {}
+	}
+	return n.loop.parts.TOB().Edit(e, func(_ tob.Configuration, err error) { ended(err) })
+}
+
+// logSteward is steward.Config.Tell.
+func (n *Node) logSteward(what string, err error) {
+	if log := n.log.WithField("edit", what); err != nil {
+		log.WithError(err).Warn("a membership change must wait")
+	} else {
+		log.Info("asked for a membership change")
+	}
+}
+
+// patience is how long a process that runs may be unheard after a start, or after its addition.
+func (n *Node) patience() time.Duration { return outdatedTimeouts * n.options.Omega.Timeout }

@@ -46,7 +46,7 @@
 //   - Give all processes the same cluster name, peers, variant and options, and each a directory of its own.
 //     A later process may ask a member for these instead: see Config.Joining.
 //   - Beyond loopback, let a person call Init once, at one founder of a new cluster, or run "paxon init".
-//   - Never start a process without its directory or on an older copy: see below.
+//   - Never start a process without its directory or on an older copy: see LostDirectoryError.
 //   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of the
 //     Submit methods, and see of Watch. They must not block, nor call methods that wait for the loop.
 //   - Receive from the channel Done. It is closed when the process stops by itself, as when its disk fails.
@@ -85,7 +85,7 @@
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //
-// Below this comment, doc.go explains the attachments, and why founders and directories stay.
+// Below this comment, doc.go explains the attachments, and why founders stay. README.md has the map.
 package node
 
 // # Attachments
@@ -114,7 +114,7 @@ package node
 // Status.
 //
 // A founder on a new directory takes no part until all founders have agreed on the directory of each: see
-// charter.go. Beyond loopback, one of them also needs Init. Until then its list may be corrected, and
+// package founding. Beyond loopback, one of them also needs Init. Until then its list may be corrected, and
 // Founding says what it awaits.
 //
 // The founders of a process with Join are not compared. A directory of Registers keeps its founders and
@@ -123,12 +123,6 @@ package node
 // # Memory
 //
 // A call shares no memory with its caller, except where docs/ownership.md says so.
-//
-// # Quorums of one's own
-//
-// With votes (seasons.Variant.Enough), one process can be a quorum alone. If it was given other votes by
-// mistake, the others refuse it, and then it must not decide alone. So until a process has talked to a
-// majority of the members once, its quorums must be majorities as well.
 //
 // # Rolling upgrades
 //

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/ids"
 	"paxon/internal/lookup"
 	"paxon/internal/origin"
 	"paxon/node/backup"
@@ -112,7 +113,7 @@ func (n *Node) ran(c tob.Configuration) []process.ID {
 			ran = append(ran, p)
 		}
 	}
-	return ascending(ran)
+	return ids.Union(ran)
 }
 
 // offer is a founding.Offer on the links. Greetings compare the package and the name of this type.

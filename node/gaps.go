@@ -18,7 +18,6 @@ const (
 // gaps takes room back from messages that wait behind a gap in their client's sequences. They end as
 // tob.Full. It belongs to the event loop.
 type gaps struct {
-	post    func(call func()) bool
 	timer   *time.Timer
 	armed   bool // Messages with a client of their own may be pending.
 	open    map[tob.Client]gap
@@ -38,7 +37,7 @@ func (l *broadcasts) watchGaps() {
 	switch {
 	case g.armed:
 	case g.timer == nil:
-		g.timer = time.AfterFunc(gapTick, func() { g.post(l.tickGaps) })
+		g.timer = time.AfterFunc(gapTick, func() { l.Post(l.tickGaps) })
 	default:
 		g.timer.Reset(gapTick)
 	}

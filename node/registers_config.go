@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"net"
 	"slices"
@@ -165,10 +166,7 @@ func (c RegistersConfig) checkOptions() error {
 // registers returns the variant whose registers keep the values.
 func (c RegistersConfig) registers() (seasons.Variant, error) {
 	offered := []string{seasons.Paxos().Name, seasons.CrashStop().Name, "winter"}
-	name := c.Registers
-	if name == "" {
-		name = offered[0]
-	}
+	name := cmp.Or(c.Registers, offered[0])
 	if !slices.Contains(offered, name) {
 		return seasons.Variant{}, &ConfigError{
 			Key: "registers", Came: fmt.Sprintf("%q", name), Expected: fmt.Sprintf("one of %q", offered),

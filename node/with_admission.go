@@ -46,7 +46,7 @@ func (a *admission) links(c *link.Config, rules *greeting.Rules) {
 	n, firstSeen := a.node, rules.Directory.Recognize
 	c.Features = append(c.Features, host.FeatureMembers, host.FeatureLabels, host.FeatureFullTable)
 	c.Admit = a.admitStranger
-	a.heedRefusals(c)
+	a.handleRefusals(c)
 	rules.Members = greeting.Rule{
 		Recognize: func(p process.ID, directory string) error {
 			latest := a.newest()
@@ -72,8 +72,8 @@ func (a *admission) links(c *link.Config, rules *greeting.Rules) {
 	}
 }
 
-// heedRefusals stops a process that is removed, has lost its directory, or has begun a second cluster.
-func (a *admission) heedRefusals(c *link.Config) {
+// handleRefusals stops a process that is removed, has lost its directory, or has begun a second cluster.
+func (a *admission) handleRefusals(c *link.Config) {
 	n := a.node
 	c.Removed = func(err *link.RefusedError) {
 		n.inbox.Post(func() {

@@ -44,7 +44,8 @@ type followers struct {
 // part of those.
 func (n *Node) attachFollowers(v seasons.Variant) {
 	if v.Liars == nil && !n.replica {
-		n.attachments = append(n.attachments, &followers{node: n})
+		n.followers = &followers{node: n}
+		n.attachments = append(n.attachments, n.followers)
 	}
 }
 
@@ -114,15 +115,10 @@ func (f *followers) forget(which func(process.ID) bool) error {
 
 // knownFollowers returns the processes of the cluster that were Followers when this one last heard of them.
 func (n *Node) knownFollowers() []process.ID {
-	for _, a := range n.attachments {
-		if f, ok := a.(*followers); ok {
-			return f.present()
-		}
+	f := n.followers
+	if f == nil {
+		return nil
 	}
-	return nil
-}
-
-func (f *followers) present() []process.ID {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(f.noted), f.hasLeft)

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/tob/members"
@@ -105,13 +106,10 @@ func (g *Guard) doubt(e *link.RefusedError) {
 
 // met counts the voters that this process has ever agreed to talk to, and itself if it is one.
 func (g *Guard) met(voters []process.ID) int {
-	met := 0
-	for _, p := range voters {
-		if _, last := g.Storage.Seen(p); p == g.Self || last.Incarnation > 0 {
-			met++
-		}
-	}
-	return met
+	return len(ids.Those(voters, func(p process.ID) bool {
+		_, last := g.Storage.Seen(p)
+		return p == g.Self || last.Incarnation > 0
+	}))
 }
 
 // SetVoters tells the voters of the newest configuration.

@@ -62,7 +62,7 @@ type Host struct {
 	Do      func(ctx context.Context, call func()) error // Does so too, and waits for the call.
 }
 
-// Founding is the part of a process that follows these rules. Its methods run on the event loop, except as
+// Founding follows the rules of this package for one process. Its methods run on the event loop, except as
 // noted.
 type Founding struct {
 	Host

@@ -32,7 +32,7 @@ func (f *Founding) phase() phase { return phase(f.current.Load()) }
 
 func (f *Founding) enter(p phase) { f.current.Store(int32(p)) }
 
-// move enters a phase if the founding is in another one.
+// move enters the phase to, if the founding is in the phase from.
 func (f *Founding) move(from, to phase) (moved bool) {
 	return f.current.CompareAndSwap(int32(from), int32(to))
 }

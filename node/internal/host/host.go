@@ -104,6 +104,20 @@ func Await[T any](ctx context.Context, h *Host, from <-chan T) (none T, _ error)
 	}
 }
 
+// Until waits until a condition holds, which it checks at once and after each event. The error is that of
+// Await.
+func (h *Host) Until(ctx context.Context, event *wait.Event, holds func() bool) error {
+	for {
+		fired := event.Watch()
+		if holds() {
+			return nil
+		}
+		if _, err := Await(ctx, h, fired); err != nil {
+			return err
+		}
+	}
+}
+
 // Ask runs a function on the event loop and returns its answer. The error is that of Await.
 func Ask[T any](ctx context.Context, h *Host, question func() T) (T, error) {
 	answer := make(chan T, 1)
