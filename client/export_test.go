@@ -4,11 +4,7 @@ import (
 	"context"
 	"net"
 	"net/http"
-	"time"
 )
-
-// SetTimes replaces the times of a Group.
-func (g *Group) SetTimes(quiet, patience time.Duration) { g.quiet, g.patience = quiet, patience }
 
 // SetDial replaces the network of a Client.
 func (c *Client) SetDial(dial func(context.Context) (net.Conn, error)) {

@@ -1,3 +1,3 @@
-package client_test
+package served_test
 
 import _ "paxon/internal/harness/lazygc"

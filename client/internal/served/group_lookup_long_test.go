@@ -1,6 +1,6 @@
 //go:build long
 
-package client_test
+package served_test
 
 import (
 	"encoding/json"
@@ -24,7 +24,7 @@ func TestAGroupLeavesADeadNameAndDoesNotReturnToIt(t *testing.T) {
 	dead, err := client.New(lookuptest.DeadURL)
 	require.NoError(t, err)
 	g, notes := groupOf(t, time.Minute, &front{Client: dead}, frontOf(t, c, 1))
-	g.SetTimes(time.Hour, time.Minute)
+	setTimes(g, time.Hour, time.Minute)
 	ctx, lookups := lookuptest.DeadNames(t)
 	for range 2 {
 		require.Equal(t, "end", texts(t, g.Deliveries(ctx, tob.Position{}, true), nil))
@@ -58,7 +58,7 @@ func TestAGroupPrefersASlowProcessToOneThatIsNotReady(t *testing.T) {
 	other, err := client.New(leaderless.URL)
 	require.NoError(t, err)
 	g, notes := groupOf(t, time.Minute, &front{Client: slow}, &front{Client: other})
-	g.SetTimes(time.Hour, time.Minute)
+	setTimes(g, time.Hour, time.Minute)
 	require.Equal(t, "end", texts(t, g.Deliveries(ctx, tob.Position{}, true), nil))
 	require.Empty(t, notes)
 }

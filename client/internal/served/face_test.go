@@ -1,4 +1,5 @@
-package client_test
+// These are the tests of package client that need package node. There they would compile it a second time.
+package served_test
 
 import (
 	"context"

@@ -1,6 +1,6 @@
 //go:build long
 
-package client_test
+package served_test
 
 import (
 	"net/http"

@@ -1,4 +1,4 @@
-package client_test
+package served_test
 
 import (
 	"fmt"
@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/hidden"
 	"paxon/node/api"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -68,6 +69,11 @@ func frontOf(t *testing.T, c *nodetest.Cluster, id process.ID) *front {
 // shortQuiet lets a Group compare its processes all the time.
 const shortQuiet = 5 * time.Millisecond
 
+// setTimes replaces the times of a Group.
+func setTimes(g *client.Group, quiet, patience time.Duration) {
+	hidden.Set(g, struct{ Quiet, Patience time.Duration }{quiet, patience})
+}
+
 func groupOf(t *testing.T, patience time.Duration, fronts ...*front) (g *client.Group, notes chan error) {
 	t.Helper()
 	var all []*client.Client
@@ -77,7 +83,7 @@ func groupOf(t *testing.T, patience time.Duration, fronts ...*front) (g *client.
 	notes = make(chan error, 1000)
 	g, err := client.NewGroup(all, func(err error) { notes <- err })
 	require.NoError(t, err)
-	g.SetTimes(shortQuiet, patience)
+	setTimes(g, shortQuiet, patience)
 	return g, notes
 }
 
@@ -126,7 +132,7 @@ func TestAGroupGivesUpOnAFrozenProcess(t *testing.T) {
 	alone := frontOf(t, nodetest.New(t, nodetest.Config{Processes: 1}), 1)
 	g, _ := groupOf(t, time.Minute, alone)
 	alone.frozen.Store(true)
-	g.SetTimes(time.Millisecond, time.Millisecond)
+	setTimes(g, time.Millisecond, time.Millisecond)
 	var last error
 	for _, last = range g.Deliveries(t.Context(), tob.Position{}, false) {
 		require.Error(t, last)

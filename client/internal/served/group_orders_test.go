@@ -1,4 +1,4 @@
-package client_test
+package served_test
 
 import (
 	"net/http"
@@ -31,12 +31,12 @@ func havingDelivered(t *testing.T, payloads ...string) *nodetest.Cluster {
 func begunGroup(t *testing.T, fronts ...*front) *client.Group {
 	t.Helper()
 	g, _ := groupOf(t, time.Minute, fronts...)
-	g.SetTimes(time.Hour, time.Minute)
+	setTimes(g, time.Hour, time.Minute)
 	for _, err := range g.Deliveries(t.Context(), tob.Position{}, true) {
 		require.NoError(t, err)
 		break
 	}
-	g.SetTimes(shortQuiet, time.Minute)
+	setTimes(g, shortQuiet, time.Minute)
 	return g
 }
 
@@ -57,9 +57,9 @@ func TestAGroupJoinsNoTwoOrders(t *testing.T) {
 	t.Parallel()
 	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
 	g, _ := groupOf(t, time.Minute, frontOf(t, c, 1), frontOf(t, old, 2))
-	g.SetTimes(time.Hour, time.Minute) // See begunGroup.
+	setTimes(g, time.Hour, time.Minute) // See begunGroup.
 	requireOneOrder(t, g, false, func() {})
-	g.SetTimes(shortQuiet, time.Minute)
+	setTimes(g, shortQuiet, time.Minute)
 	requireOneOrder(t, g, true, func() { c.Stop() })
 }
 
@@ -104,7 +104,7 @@ func TestAGroupKnowsItsOrderByTheFirstStatus(t *testing.T) {
 	var asked atomic.Bool
 	first, _ := failingStatus(t, c, func() bool { return asked.Swap(true) })
 	g, _ := groupOf(t, time.Minute, first, frontOf(t, old, 2))
-	g.SetTimes(time.Hour, time.Minute) // See begunGroup.
+	setTimes(g, time.Hour, time.Minute) // See begunGroup.
 	requireOneOrder(t, g, false, func() {})
 }
 
