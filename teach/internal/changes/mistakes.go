@@ -12,10 +12,10 @@ import (
 // noAgeCheck is the mistake whose copies ignore ages and floors.
 const noAgeCheck = "no-age-check"
 
-// mistakes are the parts of the gallery that the page's menu has, by their names there. Many others need a
+// Mistakes are the parts of the gallery that the page's menu has, by their names there. Many others need a
 // second key or a periodic timer. A call of brokencaspaxos.ByName would link them all into the page.
-func mistakes() map[string]flaw {
-	return map[string]flaw{
+func Mistakes() map[string]Flaw {
+	return map[string]Flaw{
 		"cached-over-conflict":  brokencaspaxos.CachedOverConflict,
 		"disjoint-quorums":      brokencaspaxos.DisjointQuorums,
 		"empty-learner":         brokencaspaxos.EmptyLearner,
@@ -31,8 +31,8 @@ func mistakes() map[string]flaw {
 }
 
 // mistakeNamed finds one of the mistakes.
-func mistakeNamed(name string) (flaw, error) {
-	all := mistakes()
+func mistakeNamed(name string) (Flaw, error) {
+	all := Mistakes()
 	if all[name] == nil {
 		return nil, fmt.Errorf("the page has no CASPaxos with the mistake %.40q: expected one of %s",
 			name, strings.Join(slices.Sorted(maps.Keys(all)), ", "))

@@ -1,4 +1,4 @@
-package changes
+package changes_test
 
 import (
 	"reflect"
@@ -7,10 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/killboard/brokencaspaxos"
+	"paxon/teach/internal/changes"
 )
 
 func TestTheMistakesHaveTheNamesOfTheGallery(t *testing.T) {
-	for name, over := range mistakes() {
+	for name, over := range changes.Mistakes() {
 		part, err := brokencaspaxos.ByName(name)
 		require.NoError(t, err)
 		require.Equal(t, reflect.ValueOf(part.Over).Pointer(), reflect.ValueOf(over).Pointer(), name)

@@ -24,7 +24,7 @@ func open(t *testing.T, name string, processes int, orders ...string) play {
 	u, err := changes.Subject(name)
 	part, unknown := brokencaspaxos.ByName(strings.TrimPrefix(name, "caspaxos/"))
 	if err != nil && unknown == nil {
-		u, err = changes.OfGallery(part), nil
+		u, err = changes.SubjectOf(changes.Name+"/"+part.Name, part.Over, 0), nil
 	}
 	require.NoError(t, err)
 	library := teach.Library{Subjects: []sim.Subject{u}}

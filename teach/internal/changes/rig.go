@@ -14,7 +14,7 @@ import (
 // rig is one run. It outlasts the crashes of its processes.
 type rig struct {
 	world    *sim.World
-	over     flaw
+	over     Flaw
 	founders []process.ID
 	rounds   *rounds
 	calls    *calls
@@ -26,7 +26,7 @@ type rig struct {
 }
 
 // newRig takes all processes as founders if their number is 0.
-func newRig(w *sim.World, over flaw, founders int) *rig {
+func newRig(w *sim.World, over Flaw, founders int) *rig {
 	r := &rig{
 		world: w, over: over, founders: w.All(), rounds: newRounds(), calls: &calls{},
 		removed: map[process.ID]bool{},

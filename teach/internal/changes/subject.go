@@ -16,8 +16,8 @@ const Name = "caspaxos"
 // key is the only key of a run.
 const key = "k"
 
-// flaw breaks the processes of a sound base, or leaves them as they are.
-type flaw func(on caspaxostest.Base) caspaxostest.Factory
+// Flaw breaks the processes of a sound base, or leaves them as they are.
+type Flaw func(on caspaxostest.Base) caspaxostest.Factory
 
 // Is says whether a name is of this package. Subject may still refuse it.
 func Is(name string) bool {
@@ -34,10 +34,11 @@ func Subject(name string) (sim.Subject, error) {
 	if err != nil {
 		return sim.Subject{}, err
 	}
-	return subjectOf(name, over, founders), nil
+	return SubjectOf(name, over, founders), nil
 }
 
-func subjectOf(name string, over flaw, founders int) sim.Subject {
+// SubjectOf is Subject for any flaw, also for one that the page lacks.
+func SubjectOf(name string, over Flaw, founders int) sim.Subject {
 	v := seasons.Paxos()
 	v.Name = name
 	open := func(w *sim.World) sim.Rig {
@@ -63,7 +64,7 @@ func foundersIn(name string) (int, error) {
 }
 
 // flawIn is the flaw that a name has after its slash.
-func flawIn(name string) (flaw, error) {
+func flawIn(name string) (Flaw, error) {
 	_, partName, isBroken := strings.Cut(name, "/")
 	if !isBroken {
 		return func(on caspaxostest.Base) caspaxostest.Factory { return on(seasons.Paxos()) }, nil
