@@ -77,7 +77,7 @@ func (h *host) apply() {
 		}
 		select {
 		case <-h.applier.wake:
-		case <-h.Done():
+		case <-h.stopped.Done():
 		}
 	}
 	h.outbox.endAll(h.Err())

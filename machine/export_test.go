@@ -3,7 +3,8 @@ package machine
 import "paxon/tob"
 
 // BroadcastPlain broadcasts a message that the node of a replica would refuse. An old history may have one.
-func (h *host) BroadcastPlain(m tob.Broadcast) tob.Status {
+func (r *Replica[M]) BroadcastPlain(m tob.Broadcast) tob.Status {
+	h := r.host
 	ended := make(chan tob.Status, 1)
 	end := func(o tob.Outcome) {
 		if o.Status != tob.Pending {

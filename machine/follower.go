@@ -96,4 +96,4 @@ func (f *Follower) Status(ctx context.Context) (Status, error) { return f.host.S
 func (f *Follower) Monitor() *metrics.Monitor { return f.host.Monitor() }
 
 // Close is Replica.Close.
-func (f *Follower) Close() error { return f.host.Close() }
+func (f *Follower) Close() error { return f.host.close() }

@@ -8,6 +8,8 @@ import (
 
 // Monitor returns a new observer of the replica and its process, for Prometheus and for probes.
 // api.ServeMonitor serves it over HTTP.
+func (r *Replica[M]) Monitor() *metrics.Monitor { return r.host.Monitor() }
+
 func (h *host) Monitor() *metrics.Monitor {
 	if h.notReplica != nil {
 		return metrics.OfNode(h.node)

@@ -24,7 +24,8 @@ type Session struct {
 
 // Session opens a session, which costs one command. It lasts until Config.Sessions others were used more
 // recently. After an error the caller may simply try again.
-func (h *host) Session(ctx context.Context) (*Session, error) {
+func (r *Replica[M]) Session(ctx context.Context) (*Session, error) {
+	h := r.host
 	s, opening := &Session{host: h}, state.Entry{Ticket: state.Ticket{Nonce: rand.Uint64() | 1}}
 	if h.hasLiars() {
 		var secret state.Secret
@@ -32,14 +33,14 @@ func (h *host) Session(ctx context.Context) (*Session, error) {
 		s.unlock(secret)
 		opening.Command = secret.Opening()
 	}
-	r, err := h.insist(ctx, entry{Entry: opening})
+	opened, err := h.insist(ctx, entry{Entry: opening})
 	if e, ok := errors.AsType[*commandError](err); ok {
 		return nil, fmt.Errorf("machine: no session was opened: %w: try again, at any process", e.cause)
 	}
 	if err != nil {
 		return nil, err
 	}
-	s.next = state.Opened(opening.Ticket.Nonce, r.Value)
+	s.next = state.Opened(opening.Ticket.Nonce, opened.Value)
 	return s, nil
 }
 
@@ -62,7 +63,8 @@ func (s *Session) Ticket() []byte {
 }
 
 // Resume continues a session of any process at a ticket. Only Do finds out if the session has expired.
-func (h *host) Resume(ticket []byte) (*Session, error) {
+func (r *Replica[M]) Resume(ticket []byte) (*Session, error) {
+	h := r.host
 	s, text := &Session{host: h}, bytes.TrimSpace(ticket)
 	public, private, _ := bytes.Cut(text, []byte("."))
 	if secret, err := hex.AppendDecode(nil, private); err == nil && len(secret) == len(state.Secret{}) {

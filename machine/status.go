@@ -69,6 +69,8 @@ type Status struct {
 }
 
 // Status returns the state of the replica, also while its machine blocks.
+func (r *Replica[M]) Status(ctx context.Context) (Status, error) { return r.host.Status(ctx) }
+
 func (h *host) Status(ctx context.Context) (Status, error) {
 	if err := h.checkReplica(); err != nil {
 		return Status{}, err
@@ -112,7 +114,7 @@ func (h *host) watch() {
 		case <-h.node.Done():
 			h.stop(h.node.Err())
 			return
-		case <-h.Done():
+		case <-h.stopped.Done():
 			return
 		}
 		now := h.applier.current()

@@ -21,7 +21,8 @@ func epoch() time.Time { return time.Unix(0, 0).UTC() }
 //
 // The replica needs a clock, and a variant without liars. All replicas must be up, and have a build
 // with this method.
-func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
+func (r *Replica[M]) RewindTime(ctx context.Context) (time.Duration, error) {
+	h := r.host
 	if h.config.Clock == nil || h.hasLiars() {
 		return 0, errors.New("machine: RewindTime without a Clock, or among liars: expected a replica " +
 			"that compares its clock with those of the members")

@@ -12,7 +12,8 @@ import (
 // is left. It waits for a peer that catches up by an image. If a snapshot that begins during the call fails,
 // Truncate returns that error, and the replica keeps trying. Replicas also truncate by themselves. A crash
 // may bring the dropped history back for a while.
-func (h *host) Truncate(ctx context.Context) (first register.Instance, err error) {
+func (r *Replica[M]) Truncate(ctx context.Context) (first register.Instance, err error) {
+	h := r.host
 	if err := h.checkReplica(); err != nil {
 		return 0, err
 	}
