@@ -1,9 +1,10 @@
 package flawed
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
+	"sync"
 
 	"paxon/conformance"
 	"paxon/seasons"
@@ -48,30 +49,50 @@ func (c Composition) Kills(r sim.Result) bool {
 	return r.Violation != nil && c.Breaks(r.Violation.Property)
 }
 
+// family makes some of the compositions. It makes them anew at each call, so that runs share nothing.
+type family func() []Composition
+
+func families() []family {
+	return []family{
+		paxos, broadcasts, ofWinter, ofSummer, ofFall, ofQuorums, ofMulti, ofThrifty, ofVotes, ofRoles,
+		ofGeneralized, ofCheap, ofVertical, ofMembers, ofGrant, ofByzantine, ofMencius, ofRaft, ofFailover,
+		ofLines, ofPreorders, ofChain, ofHost,
+	}
+}
+
 // All lists the compositions.
-func All() []Composition {
-	all := slices.Concat(paxos(), broadcasts(), ofWinter(), ofSummer(), ofFall(), ofQuorums(),
-		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers(),
-		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders(), ofChain(),
-		ofHost())
-	for i := range all {
-		all[i].Variant.Name = Prefix + all[i].Name
-		all[i].Variant = all[i].Variant.WithAnyQuorums().WithStrictChecks()
-		if all[i].Processes == 0 {
-			all[i].Processes = 3
+func All() (all []Composition) {
+	for _, f := range families() {
+		for _, c := range f() {
+			all = append(all, c.complete())
 		}
 	}
 	return all
 }
 
+func (c Composition) complete() Composition {
+	c.Variant.Name, c.Processes = Prefix+c.Name, cmp.Or(c.Processes, 3)
+	c.Variant = c.Variant.WithAnyQuorums().WithStrictChecks()
+	return c
+}
+
+// found has the family of each name that ByName has met, because composing all takes milliseconds.
+var found sync.Map //nolint:gochecknoglobals // It changes no result.
+
 // ByName finds a composition, with Prefix or without.
 func ByName(name string) (Composition, error) {
 	var names []string
-	for _, c := range All() {
-		if c.Name == strings.TrimPrefix(name, Prefix) {
-			return c, nil
+	bare, candidates := strings.TrimPrefix(name, Prefix), families()
+	if f, known := found.Load(bare); known {
+		candidates = []family{f.(family)}
+	}
+	for _, f := range candidates {
+		for _, c := range f() {
+			if found.Store(c.Name, f); c.Name == bare {
+				return c.complete(), nil
+			}
+			names = append(names, Prefix+c.Name)
 		}
-		names = append(names, c.Variant.Name)
 	}
 	return Composition{}, fmt.Errorf("unknown broken variant %q: expected one of %s", name,
 		strings.Join(names, ", "))
