@@ -47,7 +47,7 @@ func execute(args []string, payload bench.Payload, own []seasons.Season) (status
 }
 
 func newRootCommand(p cli.Program) *cobra.Command {
-	p.Name = cmp.Or(p.Name, shell.Original)
+	p.Name, p.Offered = cmp.Or(p.Name, shell.Original), p.Catalog.Offered()
 	root := &cobra.Command{
 		Short: "Deliver messages in one order at all processes of a cluster, and keep a replicated store",
 		Long: `Paxon makes all processes of a cluster deliver the same messages in the same

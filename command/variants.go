@@ -24,7 +24,7 @@ import (
 
 // addVariantFlag makes a command take a variant by name.
 func addVariantFlag(f *pflag.FlagSet, p cli.Program, variant *string) {
-	f.StringVar(variant, "variant", catalog.Default, "`NAME` of the variant: "+p.Catalog.Offered()+
+	f.StringVar(variant, "variant", catalog.Default, "`NAME` of the variant: "+p.Offered+
 		"; the order of the seasons does not matter; winter=2 lets 2 processes fail for good")
 }
 

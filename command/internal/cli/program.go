@@ -22,6 +22,7 @@ import (
 type Program struct {
 	Name    string           // Of its file.
 	Catalog *catalog.Catalog // The variants that it knows, nil for those without seasons of one's own.
+	Offered string           // Catalog.Offered, for the help of several commands.
 	// Payload is bench.Config.Payload. It may be nil.
 	Payload func(key string, at process.ID, random *rand.Rand) []byte
 }
