@@ -50,7 +50,7 @@ type aiming struct {
 	late               bool          // Some of the messages in flight may escape a cut.
 	wipes              bool          // Its crashes lose all operations in flight.
 
-	types   map[reflect.Type]*watched
+	types   map[any]*watched // By reflect.Type.
 	leads   map[process.ID]bool
 	decided map[any]bool // Instances, and stable messages.
 	apart   []process.ID // The processes that are cut off.
@@ -90,7 +90,7 @@ func (r *runner) drawAim(seed uint64) {
 	}
 	a := &aiming{
 		runner: r, draws: rng(seed, 19), spare: c.Broadcasts, mend: func() {},
-		types: map[reflect.Type]*watched{}, leads: map[process.ID]bool{}, decided: map[any]bool{},
+		types: map[any]*watched{}, leads: map[process.ID]bool{}, decided: map[any]bool{},
 	}
 	r.aim = a
 	a.atLead = strike{thirds: a.draws.IntN(3), self: a.oneIn(4), others: a.oneIn(2)}

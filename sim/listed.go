@@ -9,8 +9,9 @@ import (
 	"paxon/seasons"
 )
 
-// types are the types that a codec would know.
-type types map[reflect.Type]bool
+// types are the types that a codec would know. A field of type reflect.Type would make each importer of this
+// package compile 130 wrappers of reflect, so the keys of such maps are of type any.
+type types map[any]bool
 
 func typesOf[T any](values []T) types {
 	all := types{}

@@ -16,7 +16,7 @@ const OwnNames Switch = "names"
 
 // messageNames gives the messages of one run their names.
 type messageNames struct {
-	first map[reflect.Type]string // The name of the first message of each type.
+	first map[any]string // The name of the first message of each reflect.Type.
 	own   bool                    // See OwnNames.
 	// free reports whether no intervention that is still to come names a message. It is nil, or is asked
 	// once, when a type shows its second name. If it says yes, the run goes on with own names.
@@ -37,7 +37,7 @@ func (n *messageNames) of(packet retransmit.Packet) string {
 	name := ownName(packet)
 	if !known {
 		if n.first == nil {
-			n.first = map[reflect.Type]string{}
+			n.first = map[any]string{}
 		}
 		n.first[t] = name
 		return name
