@@ -298,7 +298,6 @@ linters:
             - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.
             - "!${config-path}/internal/harness/closing/*.go" # Only tests, which open each public type.
             - "!${config-path}/internal/harness/comeback/*_test.go" # Reads the log of a leader.
-            - "!${config-path}/internal/span/*_test.go" # Gives a server its logger.
             - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
@@ -306,9 +305,8 @@ linters:
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
             - "!${config-path}/internal/origin/*.go" # Keeps files, for node and machine.
-            - "!${config-path}/internal/harness/outcomes/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
-            - "!${config-path}/internal/harness/ownership/*.go" # Only tests, which give node a file system.
+            - "!${config-path}/internal/harness/calls/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/harness/smalldisk/*.go" # A file system for tests of node/storage.
             - "!${config-path}/internal/harness/walk/*.go" # Handles the files of package nodetest.

@@ -48,7 +48,7 @@ func (o Options) Run(ctx context.Context, out, notes io.Writer) error {
 	case o.JSON:
 		err = printJSON(out, board)
 	case o.Markdown:
-		err = printMarkdown(out, board)
+		err = PrintMarkdown(out, board)
 	default:
 		err = printTable(out, board)
 	}

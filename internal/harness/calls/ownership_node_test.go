@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"bytes"
@@ -57,9 +57,9 @@ func (c cluster) briefly() context.Context {
 	return ctx
 }
 
-// holding runs a function while a callback blocks an event loop. So the loop gets the requests of the
+// whileHeld runs a function while a callback blocks an event loop. So the loop gets the requests of the
 // function only after that has overwritten their arguments.
-func holding(post func(callback func()), during func()) {
+func whileHeld(post func(callback func()), during func()) {
 	held, released := make(chan struct{}), make(chan struct{})
 	defer close(released)
 	go post(func() {
@@ -96,7 +96,7 @@ func (s *nodes) view() any {
 
 func (s *nodes) serve() { s.AwaitDelivered(s.Broadcast(1, []byte(text))) }
 
-func (s *nodes) hold(during func()) { holding(func(callback func()) { s.n.Post(callback) }, during) }
+func (s *nodes) hold(during func()) { whileHeld(func(callback func()) { s.n.Post(callback) }, during) }
 
 // sends overwrites a message after a call that has not seen its delivery, and expects it unchanged at p2.
 func (s *nodes) sends(send func(m tob.Broadcast, signature process.Signature)) any {

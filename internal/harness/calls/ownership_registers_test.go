@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"context"
@@ -37,7 +37,7 @@ func (s *registers) view() any {
 func (s *registers) serve() { must(s.r.Change(s.ctx, key, caspaxos.Set{Value: []byte(text)})) }
 
 func (s *registers) hold(during func()) {
-	holding(func(callback func()) {
+	whileHeld(func(callback func()) {
 		_ = s.r.Submit(s.ctx, key, nil, func(caspaxos.Outcome) { callback() })
 	}, during)
 }

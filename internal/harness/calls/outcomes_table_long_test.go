@@ -1,6 +1,6 @@
 //go:build long
 
-package outcomes_test
+package calls_test
 
 import (
 	"fmt"

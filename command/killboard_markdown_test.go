@@ -1,4 +1,4 @@
-package killboardcmd
+package command
 
 import (
 	"strings"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/killboardcmd"
 	"paxon/conformance"
 	"paxon/internal/killboard"
 )
@@ -22,7 +23,7 @@ func TestMarkdownNamesTheCheckersThatKill(t *testing.T) {
 		{Checker: killboard.Sim, Result: killboard.Other, Property: "TO1 Validity", After: 3},
 	}}}
 	var page strings.Builder
-	require.NoError(t, printMarkdown(&page, killboard.Board{Rows: rows}))
+	require.NoError(t, killboardcmd.PrintMarkdown(&page, killboard.Board{Rows: rows}))
 	for _, expected := range []string{
 		"| WC: script, sim; CA: seeds |\n", "| TO4: sim |\n", "| **no checker** |\n", "1 survivors",
 	} {

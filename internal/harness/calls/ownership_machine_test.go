@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"bytes"
@@ -77,7 +77,7 @@ type (
 
 // does overwrites a command after a call that has timed out, and returns the result of another call.
 func (s *replicas) does(do doFunc) any {
-	holding(func(callback func()) { s.r.Node().Post(callback) }, func() {
+	whileHeld(func(callback func()) { s.r.Node().Post(callback) }, func() {
 		command := []byte(text)
 		_, err := do(s.briefly(), command)
 		require.ErrorIs(s.t, err, machine.ErrUnknown)
@@ -89,7 +89,7 @@ func (s *replicas) does(do doFunc) any {
 // submits overwrites a command before its broadcast, and returns its result.
 func (s *replicas) submits(submit submitFunc) any {
 	ended := make(chan machine.Result, 1)
-	holding(func(callback func()) { s.r.Node().Post(callback) }, func() {
+	whileHeld(func(callback func()) { s.r.Node().Post(callback) }, func() {
 		command := []byte(text)
 		done := func(r machine.Result, err error) { ended <- must(r, err) }
 		require.NoError(s.t, submit(s.ctx, command, done))
@@ -141,7 +141,7 @@ var replicaTrials = map[string]func(s *replicas) any{
 		block := func(callback func()) {
 			_ = s.r.Submit(s.ctx, []byte(text), func(machine.Result, error) { callback() })
 		}
-		holding(block, func() {
+		whileHeld(block, func() {
 			<-time.After(3 * time.Second) // The watch needs two looks, a Patience apart.
 			requireOwn(s.t, func() []*machine.BlockedError {
 				blocked := must(s.r.Status(s.ctx)).Blocked

@@ -1,6 +1,6 @@
 //go:build long
 
-package items_test
+package registers_test
 
 import (
 	"slices"

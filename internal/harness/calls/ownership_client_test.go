@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"context"
@@ -29,12 +29,6 @@ type clients struct {
 	group  *client.Group
 	quorum *client.Quorum
 }
-
-// anyKey signs for a variant that checks no signatures.
-type anyKey struct{}
-
-func (anyKey) ID() process.ID                { return process.FirstClientKey }
-func (anyKey) Sign([]byte) process.Signature { return make([]byte, 64) }
 
 // openClients overwrites what the constructors have got.
 func openClients(t *testing.T) *clients {

@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"fmt"
@@ -33,7 +33,7 @@ func parts(v reflect.Value) (all []reflect.Value) {
 		}
 	case reflect.Interface:
 		if !v.IsNil() && isData(v.Type()) {
-			all = append(causes(v.Interface()), v.Elem())
+			all = append(wrapped(v.Interface()), v.Elem())
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range v.Len() {
@@ -50,8 +50,8 @@ func parts(v reflect.Value) (all []reflect.Value) {
 	return all
 }
 
-// causes returns the errors that an error wraps.
-func causes(err any) []reflect.Value {
+// wrapped returns the errors that an error wraps.
+func wrapped(err any) []reflect.Value {
 	switch err := err.(type) {
 	case interface{ Unwrap() error }:
 		return []reflect.Value{reflect.ValueOf([]error{err.Unwrap()})}
@@ -108,8 +108,8 @@ func describeValue(v reflect.Value) string {
 	return "[" + strings.Join(texts, " ") + "]"
 }
 
-// scene is a cluster on which a trial runs.
-type scene interface {
+// viewed is a cluster on which a trial runs.
+type viewed interface {
 	// view returns what no caller may change through its own memory.
 	view() any
 	// serve requires the cluster to take a write.
@@ -142,13 +142,6 @@ func take[C any](given *C) C {
 }
 
 // must returns a result whose call has not failed.
-func must[T any](result T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return result
-}
-
 func TestOverwriteReachesEverything(t *testing.T) {
 	type inner struct{ List []byte }
 	spare := []byte{1, 2}

@@ -1,6 +1,6 @@
 //go:build linux || darwin
 
-package mountguard_test
+package machine_test
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package outcomes_test
+package calls_test
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package items_test
+package registers_test
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package ownership_test
+package calls_test
 
 import (
 	"go/ast"

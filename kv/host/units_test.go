@@ -1,4 +1,4 @@
-package span_test
+package host_test
 
 import (
 	"testing"
