@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"os/exec"
 	"slices"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -16,13 +17,16 @@ type pkg struct {
 	Imports, Deps []string
 }
 
+var listing = sync.OnceValues(func() ([]byte, error) {
+	list := exec.Command("go", "list", "-deps", "-json=ImportPath,Module,Imports,Deps", "paxon/...")
+	list.Env = append(list.Environ(), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0")
+	return list.Output()
+})
+
 // listed returns the packages of Paxon and all that they import, by their paths.
 func listed(t *testing.T) map[string]pkg {
 	t.Helper()
-	list := exec.CommandContext(t.Context(), "go", "list", "-deps", "-json=ImportPath,Module,Imports,Deps",
-		"paxon/...")
-	list.Env = append(list.Environ(), "GOOS=linux", "GOARCH=amd64", "CGO_ENABLED=0")
-	out, err := list.Output()
+	out, err := listing()
 	require.NoError(t, err)
 	all := map[string]pkg{}
 	for objects := json.NewDecoder(bytes.NewReader(out)); objects.More(); {
