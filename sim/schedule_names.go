@@ -17,7 +17,7 @@ const OwnNames Switch = "names"
 // messageNames gives the messages of one run their names.
 type messageNames struct {
 	first map[any]string // The name of the first message of each reflect.Type.
-	own   bool                    // See OwnNames.
+	own   bool           // See OwnNames.
 	// free reports whether no intervention that is still to come names a message. It is nil, or is asked
 	// once, when a type shows its second name. If it says yes, the run goes on with own names.
 	free   func() bool

@@ -108,8 +108,8 @@ func describeValue(v reflect.Value) string {
 	return "[" + strings.Join(texts, " ") + "]"
 }
 
-// viewed is a cluster on which a trial runs.
-type viewed interface {
+// trialCluster is a cluster on which a trial runs.
+type trialCluster interface {
 	// view returns what no caller may change through its own memory.
 	view() any
 	// serve requires the cluster to take a write.
@@ -120,7 +120,7 @@ type viewed interface {
 // may change. The other result shows shared memory that the view does not.
 //
 // A call that gives arguments away overwrites them itself, as soon as it may, and checks their effect.
-func try[S scene](t *testing.T, s S, call func(S) any) {
+func try[S trialCluster](t *testing.T, s S, call func(S) any) {
 	t.Helper()
 	first := call(s)
 	second := call(s)
