@@ -71,8 +71,9 @@ func (c *cluster) until(most time.Duration, so func() bool) time.Duration {
 	c.t.Helper()
 	begun := c.world.Now()
 	for !so() {
-		require.True(c.t, c.world.Step())
-		require.Less(c.t, c.world.Now()-begun, most, "it takes too long")
+		if !c.world.Step() || c.world.Now()-begun >= most { // A call of require costs more than a step.
+			c.t.Fatalf("no success after %v: expected it within %v", c.world.Now()-begun, most)
+		}
 	}
 	return c.world.Now() - begun
 }
