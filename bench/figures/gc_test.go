@@ -1,0 +1,3 @@
+package figures
+
+import _ "paxon/internal/harness/lazygc"

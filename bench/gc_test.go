@@ -1,0 +1,3 @@
+package bench
+
+import _ "paxon/internal/harness/lazygc"

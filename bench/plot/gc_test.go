@@ -1,0 +1,3 @@
+package plot_test
+
+import _ "paxon/internal/harness/lazygc"

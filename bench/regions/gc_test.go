@@ -1,0 +1,3 @@
+package regions
+
+import _ "paxon/internal/harness/lazygc"

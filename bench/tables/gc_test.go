@@ -1,0 +1,3 @@
+package tables
+
+import _ "paxon/internal/harness/lazygc"

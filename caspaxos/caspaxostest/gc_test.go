@@ -1,0 +1,3 @@
+package caspaxostest_test
+
+import _ "paxon/internal/harness/lazygc"

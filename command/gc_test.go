@@ -1,0 +1,3 @@
+package command_test
+
+import _ "paxon/internal/harness/lazygc"

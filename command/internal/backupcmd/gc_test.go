@@ -1,0 +1,3 @@
+package backupcmd
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package clientcmd_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package labcmd
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package nodecmd
+
+import _ "paxon/internal/harness/lazygc"

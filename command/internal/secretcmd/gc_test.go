@@ -1,0 +1,3 @@
+package secretcmd
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package violation_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package torture
+
+import _ "paxon/internal/harness/lazygc"

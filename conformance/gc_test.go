@@ -1,0 +1,3 @@
+package conformance_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package consensustest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package flows_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package history_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package closing_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package comeback_test
+
+import _ "paxon/internal/harness/lazygc"

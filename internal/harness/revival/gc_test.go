@@ -1,0 +1,3 @@
+package revival_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package brokenregister_test
+
+import _ "paxon/internal/harness/lazygc"

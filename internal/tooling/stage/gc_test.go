@@ -1,0 +1,3 @@
+package stage
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package yamltree
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package host_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package handover_test
+
+import _ "paxon/internal/harness/lazygc"

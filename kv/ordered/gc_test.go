@@ -1,0 +1,3 @@
+package ordered_test
+
+import _ "paxon/internal/harness/lazygc"

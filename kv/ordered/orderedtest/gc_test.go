@@ -1,0 +1,3 @@
+package orderedtest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package leadertest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package image
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package imaging_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package survey_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package backup_test
+
+import _ "paxon/internal/harness/lazygc"

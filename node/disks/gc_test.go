@@ -1,0 +1,3 @@
+package disks_test
+
+import _ "paxon/internal/harness/lazygc"

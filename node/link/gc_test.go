@@ -1,0 +1,3 @@
+package link_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package secure_test
+
+import _ "paxon/internal/harness/lazygc"

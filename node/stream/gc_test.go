@@ -1,0 +1,3 @@
+package stream_test
+
+import _ "paxon/internal/harness/lazygc"

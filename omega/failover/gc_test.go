@@ -1,0 +1,3 @@
+package failover_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package quorum_test
+
+import _ "paxon/internal/harness/lazygc"

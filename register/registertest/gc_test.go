@@ -1,0 +1,3 @@
+package registertest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package retransmittest_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package chain_test
+
+import _ "paxon/internal/harness/lazygc"

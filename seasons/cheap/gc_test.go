@@ -1,0 +1,3 @@
+package cheap_test
+
+import _ "paxon/internal/harness/lazygc"

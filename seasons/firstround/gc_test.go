@@ -1,0 +1,3 @@
+package firstround_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package generalized_test
+
+import _ "paxon/internal/harness/lazygc"

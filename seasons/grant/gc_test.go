@@ -1,0 +1,3 @@
+package grant_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package lease_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package raft_test
+
+import _ "paxon/internal/harness/lazygc"

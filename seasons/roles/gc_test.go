@@ -1,0 +1,3 @@
+package roles_test
+
+import _ "paxon/internal/harness/lazygc"

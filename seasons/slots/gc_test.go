@@ -1,0 +1,3 @@
+package slots_test
+
+import _ "paxon/internal/harness/lazygc"

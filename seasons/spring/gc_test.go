@@ -1,0 +1,3 @@
+package spring_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package tabletest_test
+
+import _ "paxon/internal/harness/lazygc"

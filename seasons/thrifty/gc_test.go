@@ -1,0 +1,3 @@
+package thrifty_test
+
+import _ "paxon/internal/harness/lazygc"

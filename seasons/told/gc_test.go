@@ -1,0 +1,3 @@
+package told_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package vertical_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package votes_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package winter_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package simulated_test
+
+import _ "paxon/internal/harness/lazygc"

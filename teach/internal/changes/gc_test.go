@@ -1,0 +1,3 @@
+package changes_test
+
+import _ "paxon/internal/harness/lazygc"

@@ -1,0 +1,3 @@
+package chapters
+
+import _ "paxon/internal/harness/lazygc"

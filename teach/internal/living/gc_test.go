@@ -1,0 +1,3 @@
+package living
+
+import _ "paxon/internal/harness/lazygc"

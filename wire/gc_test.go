@@ -1,0 +1,3 @@
+package wire_test
+
+import _ "paxon/internal/harness/lazygc"
