@@ -170,7 +170,7 @@ func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfe
 				Warn("the fetch of a snapshot has failed, and will be retried")
 			select {
 			case <-time.After(pause):
-			case <-w.Done():
+			case <-w.stopped.Done():
 			}
 		}
 		return nil
