@@ -9,7 +9,7 @@ import (
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/kv/ordered"
-	"paxon/kv/registers"
+	engine "paxon/kv/registers"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/seasons/generalized"
@@ -42,7 +42,7 @@ func sceneOfEngine(ctx context.Context, e kv.Engine, interrupt func(*trial, func
 func openRegistersEngine(t *testing.T) scene {
 	t.Helper()
 	r := startRegisters(t)
-	return sceneOfEngine(t.Context(), registers.New(r), holdingRegisters(t.Context(), r))
+	return sceneOfEngine(t.Context(), engine.New(r), holdingRegisters(t.Context(), r))
 }
 
 func openOrderedEngine(t *testing.T) scene {

@@ -13,7 +13,7 @@ import (
 	"paxon/client"
 	"paxon/kv/commuting"
 	"paxon/kv/ordered"
-	"paxon/kv/registers"
+	engine "paxon/kv/registers"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/tob"
@@ -83,7 +83,7 @@ var subjects = []subject{
 	{object: new(machine.Term), open: openTerm, writes: commands, quick: submits},
 	{object: new(machine.Follower), open: openFollower},
 
-	{object: new(registers.Engine), open: openRegistersEngine, writes: changes},
+	{object: new(engine.Engine), open: openRegistersEngine, writes: changes},
 	{object: new(ordered.Engine), open: openOrderedEngine, writes: changes},
 	{object: new(commuting.Engine), open: openCommutingEngine, writes: changes},
 
