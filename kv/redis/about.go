@@ -55,7 +55,7 @@ func address(conn net.Conn, end func(net.Conn) net.Addr) string {
 
 // others returns the clients that a filter accepts, in the order of their ids. A killed client is not among
 // them, although its goroutine may not have ended yet.
-func (s *Server) others(fits func(*client) bool) []*client {
+func (s *Server) others(fits filter) []*client {
 	var found []*client
 	for c := range s.clients {
 		if !c.about.killed && fits(c) {
@@ -105,7 +105,7 @@ func isName(b []byte) bool {
 // clientSetInfo records the client's library.
 func (c *call) clientSetInfo() error {
 	var what *string
-	option := strings.ToUpper(string(c.args[0]))
+	option := upper(c.args[0])
 	switch option {
 	case "LIB-NAME":
 		what = &c.about.library
@@ -130,7 +130,7 @@ func (c *call) clientInfo() error {
 
 // lines answers a line for each client that a filter accepts. It does not hold the server's lock while it
 // waits for memory.
-func (c *client) lines(fits func(*client) bool) error {
+func (c *client) lines(fits filter) error {
 	const usual = 3 * len(uncounted) // Bytes of a line without its names.
 	s, size := c.server, 0
 	s.mu.Lock()
@@ -152,18 +152,21 @@ func (c *client) lines(fits func(*client) bool) error {
 	return c.verbatim(b.String())
 }
 
+// filter chooses clients.
+type filter = func(*client) bool
+
 // clientList answers a line for each client, or for those of a TYPE or with some IDs.
 func (c *call) clientList() error {
-	fits := func(*client) bool { return true }
 	switch {
 	case len(c.args) == 0:
-	case len(c.args) == 2 && strings.EqualFold(string(c.args[0]), "TYPE"):
-		normal, err := isNormal(c.args[1])
+		return c.lines(func(*client) bool { return true })
+	case len(c.args) == 2 && upper(c.args[0]) == "TYPE":
+		fits, err := parseFilter("TYPE", c.args[1])
 		if err != nil {
 			return err
 		}
-		fits = func(*client) bool { return normal }
-	case len(c.args) >= 2 && strings.EqualFold(string(c.args[0]), "ID"):
+		return c.lines(fits)
+	case len(c.args) >= 2 && upper(c.args[0]) == "ID":
 		ids := map[int64]bool{}
 		for _, arg := range c.args[1:] {
 			id, ok := parseInt(arg)
@@ -172,76 +175,64 @@ func (c *call) clientList() error {
 			}
 			ids[id] = true
 		}
-		fits = func(other *client) bool { return ids[other.id] }
-	default:
-		return errSyntax
+		return c.lines(func(other *client) bool { return ids[other.id] })
 	}
-	return c.lines(fits)
+	return errSyntax
 }
 
-// isNormal reports whether a type of clients is "normal". This server has no other clients.
-func isNormal(kind []byte) (bool, error) {
-	switch strings.ToLower(string(kind)) {
-	case "normal":
-		return true, nil
-	case "master", "replica", "slave", "pubsub":
-		return false, nil
-	default:
-		return false, replyError(fmt.Sprintf("ERR Unknown client type '%s'", printable(kind, 128)))
+// parseFilter reads a filter of CLIENT KILL. All clients of this server have the type "normal".
+func parseFilter(name string, arg []byte) (filter, error) {
+	switch name {
+	case "ID":
+		id, ok := parseInt(arg)
+		if !ok || id < 1 {
+			return nil, errKillID
+		}
+		return func(c *client) bool { return c.id == id }, nil
+	case "ADDR":
+		return func(c *client) bool { return address(c.socket, net.Conn.RemoteAddr) == string(arg) }, nil
+	case "LADDR":
+		return func(c *client) bool { return address(c.socket, net.Conn.LocalAddr) == string(arg) }, nil
+	case "TYPE":
+		kind := lower(arg)
+		if !slices.Contains([]string{"normal", "master", "replica", "slave", "pubsub"}, kind) {
+			return nil, replyError(fmt.Sprintf("ERR Unknown client type '%s'", printable(arg, 128)))
+		}
+		return func(*client) bool { return kind == "normal" }, nil
+	case "USER":
+		if string(arg) != defaultUser {
+			return nil, replyError(fmt.Sprintf("ERR No such user '%s'", printable(arg, 128)))
+		}
+		return func(*client) bool { return true }, nil
 	}
+	return nil, errSyntax
 }
 
 // clientKill closes connections: that of an address (CLIENT KILL addr), or those that meet all filters.
-func (c *call) clientKill() error {
-	old := len(c.args) == 1
-	filters, skipMe := []func(*client) bool{}, !old
+func (c *call) clientKill() (err error) {
+	args, old := c.args, len(c.args) == 1
 	if old {
-		filters = append(filters, remote(string(c.args[0])))
+		args = [][]byte{[]byte("ADDR"), args[0]}
 	}
-	for i := 0; !old && i < len(c.args); i += 2 {
-		if i+1 == len(c.args) {
-			return errSyntax
-		}
-		arg := c.args[i+1]
-		switch strings.ToUpper(string(c.args[i])) {
-		case "ID":
-			id, ok := parseInt(arg)
-			if !ok || id < 1 {
-				return errKillID
-			}
-			filters = append(filters, func(other *client) bool { return other.id == id })
-		case "ADDR":
-			filters = append(filters, remote(string(arg)))
-		case "LADDR":
-			filters = append(filters, func(other *client) bool {
-				return address(other.socket, net.Conn.LocalAddr) == string(arg)
-			})
-		case "TYPE":
-			normal, err := isNormal(arg)
-			if err != nil {
-				return err
-			}
-			filters = append(filters, func(*client) bool { return normal })
-		case "USER":
-			if string(arg) != "default" {
-				return replyError(fmt.Sprintf("ERR No such user '%s'", printable(arg, 128)))
-			}
-		case "SKIPME":
-			switch strings.ToLower(string(arg)) {
-			case "yes":
-				skipMe = true
-			case "no":
-				skipMe = false
-			default:
-				return errSyntax
-			}
+	filters, skipMe := []filter{}, !old
+	for pair := range slices.Chunk(args, 2) {
+		var fits filter
+		switch name := upper(pair[0]); {
+		case len(pair) < 2:
+			err = errSyntax
+		case name == "SKIPME":
+			skipMe, err = either(pair[1], "YES", "NO")
 		default:
-			return errSyntax
+			fits, err = parseFilter(name, pair[1])
+			filters = append(filters, fits)
+		}
+		if err != nil {
+			return err
 		}
 	}
 	killed := c.kill(func(other *client) bool {
 		return !(skipMe && other == c.client) &&
-			!slices.ContainsFunc(filters, func(fits func(*client) bool) bool { return !fits(other) })
+			!slices.ContainsFunc(filters, func(fits filter) bool { return !fits(other) })
 	})
 	switch {
 	case !old:
@@ -253,12 +244,8 @@ func (c *call) clientKill() error {
 	}
 }
 
-func remote(addr string) func(*client) bool {
-	return func(other *client) bool { return address(other.socket, net.Conn.RemoteAddr) == addr }
-}
-
 // kill closes the connections that a filter accepts. The client's own connection ends after the answer.
-func (c *call) kill(fits func(*client) bool) int {
+func (c *call) kill(fits filter) int {
 	c.server.mu.Lock()
 	defer c.server.mu.Unlock()
 	found := c.server.others(fits)
@@ -275,10 +262,8 @@ func (c *call) kill(fits func(*client) bool) int {
 
 // clientSwitch accepts ON or OFF for an option that has no effect here.
 func (c *call) clientSwitch() error {
-	switch strings.ToUpper(string(c.args[0])) {
-	case "ON", "OFF":
-		return c.ok()
-	default:
-		return errSyntax
+	if _, err := either(c.args[0], "ON", "OFF"); err != nil {
+		return err
 	}
+	return c.ok()
 }

@@ -4,8 +4,6 @@ import (
 	"strconv"
 
 	"github.com/tidwall/redcon"
-
-	"paxon/kv"
 )
 
 // These methods append an answer to those of the client. They encode it in the version of the protocol
@@ -105,11 +103,17 @@ func (c *client) header(kind byte, n int) {
 	c.out = append(c.out, "\r\n"...)
 }
 
-// texts answers an array of strings.
-func (c *client) texts(all ...string) error {
+// arrayOf answers an array with a part for each element.
+func arrayOf[T any](c *client, all []T, answer func(T) error) error {
 	c.array(len(all))
-	return c.strings(all)
+	for _, one := range all {
+		_ = answer(one)
+	}
+	return nil
 }
+
+// texts answers an array of strings.
+func (c *client) texts(all ...string) error { return arrayOf(c, all, c.text) }
 
 // pairs answers a map of strings, given as names and values in turn.
 func (c *client) pairs(all ...string) error {
@@ -132,23 +136,26 @@ func (c *client) value(cur current) error {
 	return c.bulk(cur.value.Data)
 }
 
+// done answers OK, whatever the result of a change.
+func (c *call) done(any) error { return c.ok() }
+
 // before answers the value that a change has found.
-func (c *call) before(_ kv.Item, told any) error {
+func (c *call) before(told any) error {
 	cur, _ := told.(current)
 	return c.value(cur)
 }
 
 // data answers bytes that are the result of a change.
-func (c *call) data(_ kv.Item, told any) error {
+func (c *call) data(told any) error {
 	data, _ := told.([]byte)
 	return c.bulk(data)
 }
 
 // whether answers 1 if a change has done something, and otherwise 0.
-func (c *call) whether(_ kv.Item, told any) error { return c.boolean(told == true) }
+func (c *call) whether(told any) error { return c.boolean(told == true) }
 
 // number answers the number that is the result of a change.
-func (c *call) number(_ kv.Item, told any) error {
+func (c *call) number(told any) error {
 	n, _ := told.(int64)
 	return c.integer(n)
 }

@@ -18,7 +18,7 @@ func (c *call) appendTo() error {
 		} else {
 			data = append(data, c.args[1]...) // The transaction has made room: see draft.
 		}
-		return c.keeping(cur, kv.Value{Data: data}), int64(len(data))
+		return cur.keeping(kv.Value{Data: data}), int64(len(data))
 	}, c.number)
 }
 
@@ -76,48 +76,47 @@ func (c *call) setRange() error {
 		data := make([]byte, max(len(old), int(offset)+len(part)))
 		copy(data, old)
 		copy(data[offset:], part)
-		return c.keeping(cur, kv.Value{Data: data}), int64(len(data))
+		return cur.keeping(kv.Value{Data: data}), int64(len(data))
 	}, c.number)
 }
 
 func (c *call) incr() error { return c.add(1) }
 func (c *call) decr() error { return c.add(-1) }
 
-func (c *call) incrBy() error {
-	n, ok := parseInt(c.args[1])
-	if !ok {
-		return errInteger
-	}
-	return c.add(n)
-}
+func (c *call) incrBy() error { return c.addGiven(1) }
+func (c *call) decrBy() error { return c.addGiven(-1) }
 
-func (c *call) decrBy() error {
+// addGiven adds the argument with a sign.
+func (c *call) addGiven(sign int64) error {
 	n, ok := parseInt(c.args[1])
 	if !ok {
 		return errInteger
 	}
-	if n == math.MinInt64 { // -n does not exist.
+	if sign < 0 && n == math.MinInt64 { // -n does not exist.
 		return errDecrement
 	}
-	return c.add(-n)
+	return c.add(sign * n)
 }
 
 func (c *call) add(n int64) error {
 	return c.change(func(cur current) (edit, any) {
-		var old int64
-		if cur.exists {
-			var ok bool
-			if old, ok = parseInt(cur.value.Data); !ok {
-				return edit{}, errInteger
-			}
-		}
-		sum := old + n
-		if (sum > old) != (n > 0) && n != 0 {
-			return edit{}, errOverflow
-		}
-		data := strconv.AppendInt(nil, sum, 10)
-		return c.keeping(cur, kv.Value{Data: data}), sum
+		data, told := addInteger(cur.value.Data, cur.exists, n, errInteger)
+		return cur.keeping(kv.Value{Data: data}), told
 	}, c.number)
+}
+
+// addInteger adds n to a stored number, which is 0 unless it exists. It returns the data of the sum and the
+// result of the change, which may be an error without data. Wrong is the error if the data is no number.
+func addInteger(stored []byte, exists bool, n int64, wrong error) (data []byte, told any) {
+	old, ok := parseInt(stored)
+	sum := old + n
+	switch {
+	case exists && !ok:
+		return nil, wrong
+	case (sum > old) != (n > 0) && n != 0:
+		return nil, errOverflow
+	}
+	return strconv.AppendInt(nil, sum, 10), sum
 }
 
 func (c *call) incrByFloat() error {
@@ -126,32 +125,29 @@ func (c *call) incrByFloat() error {
 		return c.read(func(current) error { return errFloat }) // Redis checks the type first.
 	}
 	return c.change(func(cur current) (edit, any) {
-		old := newFloat()
-		if cur.exists {
-			var ok bool
-			if old, ok = parseFloat(cur.value.Data); !ok {
-				return edit{}, errFloat
-			}
-		}
-		sum, err := addFloats(old, n)
-		if err != nil {
-			return edit{}, err
-		}
-		data := appendFloat(sum)
-		return c.keeping(cur, kv.Value{Data: data}), data
+		data, told := addFloat(cur.value.Data, cur.exists, n, errFloat)
+		return cur.keeping(kv.Value{Data: data}), told
 	}, c.data)
 }
 
-// addFloats returns an error if the sum is not finite.
-func addFloats(a, b *big.Float) (*big.Float, error) {
-	if a.IsInf() || b.IsInf() {
+// addFloat is addInteger for a number with a fraction. The sum must be finite.
+func addFloat(stored []byte, exists bool, n *big.Float, wrong error) (data []byte, told any) {
+	old, ok := newFloat(), true
+	if exists {
+		old, ok = parseFloat(stored)
+	}
+	if !ok {
+		return nil, wrong
+	}
+	if old.IsInf() || n.IsInf() {
 		return nil, errInfinity
 	}
-	sum := newFloat().Add(a, b)
-	if sum.IsInf() || sum.MantExp(nil) > floatExponent {
+	sum := newFloat().Add(old, n)
+	if sum.MantExp(nil) > floatExponent {
 		return nil, errInfinity
 	}
-	return sum, nil
+	data = appendFloat(sum)
+	return data, data
 }
 
 // Redis computes in long double, which has 64 bits of precision on most machines. This code uses the same

@@ -46,6 +46,8 @@ type client struct {
 	mute  mute
 	quit  bool
 
+	unanswered int // The memory of the requests that take has passed on to a batch.
+
 	batch   batch
 	pending *pipeline // The steps for a kv.Transactor that are not begun yet.
 	byKey   bool      // After PAXON.ORDER KEY: commands keep their order at each key, and not between keys.
@@ -75,7 +77,7 @@ func newClient(s *Server, conn net.Conn) *client {
 	c.backlog.share = s.memory.backlogs.Share(0)
 	c.backlog.share.Pace, c.pace.Interrupt = &c.pace, c.interrupt
 	c.base, c.stop = context.WithCancel(s.base)
-	c.batch.keys = map[string]*access{}
+	c.batch.keys, c.batch.uses = map[string]*access{}, map[string]int{}
 	c.in = reader{
 		in: bufio.NewReaderSize(c, shortBuffer), limits: s.config.Limits, room: c.admits,
 		stranger: s.config.Password != nil,

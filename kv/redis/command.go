@@ -23,6 +23,7 @@ type command struct {
 	hidden  bool // It is not listed for clients.
 	typed   bool // Its key must have a value of the type holds, or none.
 	holds   kv.Type
+	reach   reach
 	time    time.Duration // How long it may take; 0 means the default of the server.
 	// The arguments that are keys: every step-th one from first to last, where a negative last counts
 	// from the end. All are 0 if there are none.
@@ -54,6 +55,7 @@ type call struct {
 	keys    [][]byte // The arguments that are keys.
 	key     string   // The only key, if single.
 	single  bool     // The command has exactly one key, which it may repeat.
+	shared  bool     // It may be in a batch with others.
 	alone   bool     // The client sent no other command with it.
 	err     error
 	hint    string // For an unknown command: which engine has it. It is empty if none does.
@@ -65,8 +67,10 @@ type call struct {
 	blind       bool            // Its change puts values, whatever the keys had: see kv.Step.
 	began       time.Time       // When its batch began. It is zero for a command that is queued.
 	extended    context.Context // If not nil, new operations have it in place of ctx: see finish.
+	version     uint64          // That of its first key, once its change has ended.
 
-	steps *steps // For a command in a transaction: the steps of that.
+	steps    *steps // For a command in a transaction or a run: the steps of that.
+	refusals int    // How many of its batches had a refused run.
 }
 
 // find makes a call of a request. The call has an error if the command does not exist, or cannot be
@@ -74,49 +78,73 @@ type call struct {
 func (s *Server) find(c *client, q request) *call {
 	s.handled.Add(1)
 	found := &call{client: c, err: q.err, cost: c.in.cost}
-	if q.err != nil {
-		return found
+	if q.err == nil {
+		found.err = found.parse(q.args)
 	}
-	args := q.args
-	for _, arg := range args {
-		found.size += len(arg)
-	}
-	d := s.commands[strings.ToLower(string(args[0]))]
-	if d == nil {
-		found.hint = engineHint(string(args[0]))
-		found.err = withHint(errUnknown(args), found.hint)
-		return found
-	}
-	rest := args[1:]
-	if d.subs != nil && len(rest) > 0 {
-		sub := d.subs[strings.ToLower(string(rest[0]))]
-		if sub == nil {
-			found.err = errSubcommand(d.name, rest[0])
-			return found
-		}
-		d, rest = sub, rest[1:]
-	}
-	found.command, found.args = d, rest
-	if !d.admits(len(args)) {
-		found.err = errArity(d.name)
-		if d.name == "exec" {
-			found.err = errExecArity
-		}
-		return found
-	}
-	if c.in.stranger && !d.open {
-		found.err = errNoAuth
-		if d.name == "exec" {
-			found.err = errAborted(errNoAuth)
-		}
-		return found
-	}
-	found.keys = d.keys(args)
-	found.err = found.checkKeys()
 	if found.err == nil && found.hasOneKey() {
 		found.key, found.single = string(found.keys[0]), true
 	}
 	return found
+}
+
+// parse fills in the command, the arguments and the keys of a call.
+func (c *call) parse(args [][]byte) error {
+	for _, arg := range args {
+		c.size += len(arg)
+	}
+	d, rest := c.server.commands[strings.ToLower(string(args[0]))], args[1:]
+	if d == nil {
+		c.hint = engineHint(string(args[0]))
+		return withHint(errUnknown(args), c.hint)
+	}
+	if d.subs != nil && len(rest) > 0 {
+		sub := d.subs[lower(rest[0])]
+		if sub == nil {
+			return errSubcommand(d.name, rest[0])
+		}
+		d, rest = sub, rest[1:]
+	}
+	c.command, c.args = d, rest
+	switch wrong, barred := !d.admits(len(args)), c.in.stranger && !d.open; {
+	case wrong && d.name == "exec":
+		return errExecArity
+	case wrong:
+		return errArity(d.name)
+	case barred && d.name == "exec":
+		return errAborted(errNoAuth)
+	case barred:
+		return errNoAuth
+	}
+	c.keys = d.keys(args)
+	return c.checkKeys()
+}
+
+func lower(arg []byte) string { return strings.ToLower(string(arg)) }
+func upper(arg []byte) string { return strings.ToUpper(string(arg)) }
+
+// either reports whether an argument is the first of two words. It must be one of them.
+func either(arg []byte, first, second string) (isFirst bool, err error) {
+	word := upper(arg)
+	if word != first && word != second {
+		return false, errSyntax
+	}
+	return word == first, nil
+}
+
+// flags are the options without an argument that several commands have.
+type flags struct{ nx, xx, gt, lt, ch, incr, get bool }
+
+// set sets the flag that an argument names, and reports whether that is among the allowed ones.
+func (o *flags) set(arg []byte, allowed ...string) bool {
+	name := upper(arg)
+	if !slices.Contains(allowed, name) {
+		return false
+	}
+	byName := map[string]*bool{
+		"NX": &o.nx, "XX": &o.xx, "GT": &o.gt, "LT": &o.lt, "CH": &o.ch, "INCR": &o.incr, "GET": &o.get,
+	}
+	*byName[name] = true
+	return true
 }
 
 // checkKeys returns an error if the call must not use its keys.

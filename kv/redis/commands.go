@@ -18,42 +18,29 @@ func sortedCommands(commands map[string]*command) []*command {
 	return slices.DeleteFunc(all, func(d *command) bool { return d.hidden })
 }
 
-func (c *call) commandAll() error {
-	all := c.sorted()
-	c.array(len(all))
-	for _, d := range all {
-		c.describe(d)
+// named returns the commands that the arguments name, with nil for an unknown one. Without arguments it
+// returns all.
+func (c *call) named() []*command {
+	if len(c.args) == 0 {
+		return c.sorted()
 	}
-	return nil
+	all := make([]*command, len(c.args))
+	for i, name := range c.args {
+		all[i] = c.server.commands[lower(name)]
+	}
+	return all
 }
 
 func (c *call) commandCount() error { return c.integer(int64(len(c.sorted()))) }
 
-func (c *call) commandInfo() error {
-	if len(c.args) == 0 {
-		return c.commandAll()
-	}
-	c.array(len(c.args))
-	for _, name := range c.args {
-		if d := c.server.commands[strings.ToLower(string(name))]; d != nil {
-			c.describe(d)
-		} else {
-			_ = c.null()
-		}
-	}
-	return nil
+func (c *call) commandInfo() error { return arrayOf(c.client, c.named(), c.describe) }
+
+func (c *call) commandList() error {
+	return arrayOf(c.client, c.sorted(), func(d *command) error { return c.text(d.name) })
 }
 
 func (c *call) commandDocs() error {
-	docs := c.sorted()
-	if len(c.args) > 0 {
-		docs = nil
-		for _, name := range c.args {
-			if d := c.server.commands[strings.ToLower(string(name))]; d != nil {
-				docs = append(docs, d)
-			}
-		}
-	}
+	docs := slices.DeleteFunc(c.named(), func(d *command) bool { return d == nil })
 	c.mapping(len(docs))
 	for _, d := range docs {
 		_ = c.text(d.name)
@@ -62,17 +49,11 @@ func (c *call) commandDocs() error {
 	return nil
 }
 
-func (c *call) commandList() error {
-	all := c.sorted()
-	names := make([]string, len(all))
-	for i, d := range all {
-		names[i] = d.name
-	}
-	return c.texts(names...)
-}
-
 // describe answers an entry of COMMAND. It has ten parts, of which clients use the first six.
-func (c *call) describe(d *command) {
+func (c *call) describe(d *command) error {
+	if d == nil {
+		return c.null()
+	}
 	c.array(10)
 	_ = c.text(d.name)
 	_ = c.integer(int64(d.arity))
@@ -88,17 +69,13 @@ func (c *call) describe(d *command) {
 	for range 3 { // Categories of ACLs, tips, key specifications.
 		c.unordered(0)
 	}
-	c.array(0) // Subcommands.
+	return c.texts() // Subcommands.
 }
 
 // runMore carries out a command of the host.
 func (c *call) runMore(m Command) error {
-	args := make([]string, len(c.args))
-	for i, arg := range c.args {
-		args[i] = string(arg)
-	}
 	c.waits()
-	answer, err := m.Run(c.ctx, args)
+	answer, err := m.Run(c.ctx, asStrings(c.args))
 	c.goesOn()
 	if err != nil {
 		return replyError("ERR " + printable([]byte(err.Error()), maxReason))

@@ -20,7 +20,7 @@ type condition struct {
 // take reads a condition at the beginning of args, and returns how many arguments it has: 0 if there is
 // none.
 func (f *condition) take(args [][]byte) (int, error) {
-	option := strings.ToUpper(string(args[0]))
+	option := upper(args[0])
 	switch option {
 	case "IFEQ", "IFNE", "IFDEQ", "IFDNE":
 	default:
@@ -30,8 +30,7 @@ func (f *condition) take(args [][]byte) (int, error) {
 		return 0, errSyntax
 	}
 	f.option, f.given = option, args[1]
-	if strings.HasPrefix(option, "IFD") && (len(f.given) != digestLength ||
-		bytes.ContainsFunc(f.given, func(r rune) bool { return r > 0x7f || !isHex(byte(r)) })) {
+	if strings.HasPrefix(option, "IFD") && (len(f.given) != digestLength || !isHex(f.given)) {
 		return 0, errDigest
 	}
 	return 2, nil
@@ -39,18 +38,16 @@ func (f *condition) take(args [][]byte) (int, error) {
 
 // holds reports whether the condition is met. A key that is not there equals nothing.
 func (f *condition) holds(cur current) bool {
+	var equal bool
 	switch f.option {
-	case "IFEQ":
-		return cur.exists && bytes.Equal(cur.value.Data, f.given)
-	case "IFNE":
-		return !cur.exists || !bytes.Equal(cur.value.Data, f.given)
-	case "IFDEQ":
-		return cur.exists && strings.EqualFold(digest(cur.value.Data), string(f.given))
-	case "IFDNE":
-		return !cur.exists || !strings.EqualFold(digest(cur.value.Data), string(f.given))
-	default:
+	case "":
 		return true
+	case "IFEQ", "IFNE":
+		equal = cur.exists && bytes.Equal(cur.value.Data, f.given)
+	default:
+		equal = cur.exists && strings.EqualFold(digest(cur.value.Data), string(f.given))
 	}
+	return equal == strings.HasSuffix(f.option, "EQ")
 }
 
 // refuses reports whether there is a condition, and a value that is no string.
@@ -88,10 +85,7 @@ func (c *call) delEx() error {
 }
 
 // delIfEq is DELIFEQ of Valkey 9.0.
-func (c *call) delIfEq() error {
-	f := condition{option: "IFEQ", given: c.args[1]}
-	return c.removeIfValue(f)
-}
+func (c *call) delIfEq() error { return c.removeIfValue(condition{option: "IFEQ", given: c.args[1]}) }
 
 func (c *call) removeIfValue(f condition) error {
 	return c.change(func(cur current) (edit, any) {
@@ -132,13 +126,9 @@ func (c *call) compareAndSet() error {
 	if err != nil {
 		return err
 	}
-	var l lifetime
-	for rest := c.args[3:]; len(rest) > 0; {
-		n := l.take(rest, setLifetimes)
-		if n == 0 {
-			return errSyntax
-		}
-		rest = rest[n:]
+	l, ok := parseLifetime(c.args[3:], setLifetimes)
+	if !ok {
+		return errSyntax
 	}
 	if err := l.resolve(c.command.name); err != nil {
 		return err
@@ -147,12 +137,12 @@ func (c *call) compareAndSet() error {
 		if cur.exists != (version > 0) || cur.exists && cur.version != version {
 			return edit{}, false
 		}
-		return l.put(c, cur, c.args[2]), true
-	}, func(item kv.Item, told any) error {
+		return l.put(cur, c.args[2]), true
+	}, func(told any) error {
 		if told != true {
 			return c.null()
 		}
-		return c.integer(int64(item.Version))
+		return c.integer(int64(c.version))
 	})
 }
 

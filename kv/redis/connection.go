@@ -3,7 +3,6 @@ package redis
 import (
 	"fmt"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -64,40 +63,39 @@ func (c *call) reset() error {
 
 // order is PAXON.ORDER, which chooses between the two orders of KR1.
 func (c *call) order() error {
-	if len(c.args) > 1 {
+	const key, connection = "KEY", "CONNECTION"
+	switch {
+	case len(c.args) > 1:
 		return errArity(c.command.name)
+	case len(c.args) == 0 && c.byKey:
+		return c.text(key)
+	case len(c.args) == 0:
+		return c.text(connection)
 	}
-	if len(c.args) == 1 {
-		switch strings.ToUpper(string(c.args[0])) {
-		case orderConnection:
-			c.byKey = false
-		case orderKey:
-			c.byKey = true
-		default:
-			return errOrder
-		}
-		return c.ok()
+	byKey, err := either(c.args[0], key, connection)
+	if err != nil {
+		return errOrder
 	}
-	if c.byKey {
-		return c.text(orderKey)
-	}
-	return c.text(orderConnection)
+	c.byKey = byKey
+	return c.ok()
 }
 
 func (c *call) hello() error {
-	name, resp3 := c.about.name, c.resp3
+	name, version := c.about.name, int64(2)
+	if c.resp3 {
+		version = 3
+	}
 	if len(c.args) > 0 {
-		version, ok := parseInt(c.args[0])
-		if !ok {
+		var ok bool
+		if version, ok = parseInt(c.args[0]); !ok {
 			return errProtoInteger
 		}
 		if version != 2 && version != 3 {
 			return errProtoVersion
 		}
-		resp3 = version == 3
 	}
 	for i := 1; i < len(c.args); i++ {
-		option, more := strings.ToUpper(string(c.args[i])), len(c.args)-i-1
+		option, more := upper(c.args[i]), len(c.args)-i-1
 		switch {
 		case option == "AUTH" && more >= 2:
 			if err := c.authenticate(string(c.args[i+1]), c.args[i+2]); err != nil {
@@ -120,20 +118,15 @@ func (c *call) hello() error {
 	if c.in.stranger {
 		return errHelloAuth
 	}
-	c.resp3 = resp3
+	c.resp3 = version == 3
 	c.tell(&c.about.name, name)
 	c.mapping(7)
 	_ = c.strings([]string{"server", "redis", "version", compatible, "proto"})
-	if resp3 {
-		_ = c.integer(3)
-	} else {
-		_ = c.integer(2)
-	}
+	_ = c.integer(version)
 	_ = c.text("id")
 	_ = c.integer(c.id)
 	_ = c.strings([]string{"mode", "standalone", "role", "master", "modules"})
-	c.array(0)
-	return nil
+	return c.texts()
 }
 
 // foreign ends a connection that has sent an HTTP request. A web page can make a browser send one to any

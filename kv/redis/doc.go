@@ -13,8 +13,8 @@
 //	KR3 Honest     a change with an unknown outcome is never answered as a success; its error is one that
 //	               no client takes for "not carried out", so no client sends the change again
 //	KR4 Bounded    a connection holds requests of at most Limits.Request bytes together and one more,
-//	               for at most Limits.Pipeline commands a value each, and answers of at most 64 KiB
-//	               and one of Limits.Answer, whatever its client sends and however slowly it reads;
+//	               a value each for at most Limits.Pipeline commands or else what one transaction may,
+//	               and answers of at most 64 KiB and one of Limits.Answer, whatever its client does;
 //	               the answer to EXEC may also have a short answer or an error for each command
 //	KR5 No panic   no bytes from a client end the process
 //	KR6 Farewell   Close waits until commands in flight have ended and are answered
@@ -58,8 +58,8 @@ package redis
 // The register makes several changes in one round. If none of the commands changes the key, they share
 // one read.
 //
-// Changes such as APPEND and HSET each make a copy of the value. Only as many of them are in flight as
-// Limits.Answer has room for (copies.go).
+// Changes such as APPEND and HSET each make a copy of the value. So many commands on one such value become
+// one change of the engine, a run (run.go).
 //
 // Before a command on another key begins, the ones before it must have ended. Each key is a register of
 // its own, and programs rely on the order between keys:

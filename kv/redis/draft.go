@@ -2,9 +2,9 @@ package redis
 
 import "paxon/kv"
 
-// draft is a key while a transaction works on it. A hash or a sorted set stays open from one command to the
-// next, so each command costs only the fields that it names. It is encoded when a command needs all of it,
-// and at the end. A string grows in place.
+// draft is a key while a transaction or a run works on it. A hash or a sorted set stays open from one
+// command to the next, so each command costs only the fields that it names. It is encoded when a command
+// needs all of it, and at the end. A string grows in place.
 type draft struct {
 	current      // While the draft is stale, its value has no data.
 	last    edit // The effect of the steps so far. While the draft is stale, its value has no data either.
@@ -25,8 +25,8 @@ const (
 	changesNamed       // It changes some fields or members, by current.opened and call.storing.
 )
 
-func (c *call) reach() reach {
-	switch c.command.name {
+func reachOf(command string) reach {
+	switch command {
 	case "expire", "pexpire", "expireat", "pexpireat", "persist", "ttl", "pttl", "expiretime", "pexpiretime",
 		"type", "exists", "touch", "del", "unlink", "strlen":
 		return noData
@@ -64,7 +64,7 @@ func (d *draft) opens(c *call, r reach) bool {
 // show returns the value for a command. The work is the bytes that it has gone through or copied for that.
 // If whole is set, the command gets all data, and the caller counts what it does with them.
 func (d *draft) show(s step) (cur current, work int, whole bool) {
-	c, r := s.of, s.reach
+	c, r := s.of, s.of.command.reach
 	if r == appends && !c.command.refuses(d.current) {
 		work = d.makeRoom(s)
 		return d.current, work, false
@@ -73,22 +73,17 @@ func (d *draft) show(s step) (cur current, work int, whole bool) {
 		work = d.close()
 		return d.current, work, true
 	}
-	if r != noData && d.open == nil {
-		d.open = d.opened(c.command.holds)
+	if r != noData {
+		d.open = d.opened()
 	}
 	work = d.count(len(d.value.Data))
 	if cur = d.current; r == readsNamed || r == readsCount {
-		named := &hash{stored: openFields(nil, nil)}
+		cur.value.Data, cur.index = nil, &index{named: map[string]field{}}
 		for _, name := range c.args[1:] {
-			if f := d.open.find(name); f.exists {
-				named.set(name, f.value)
-			}
+			cur.index.named[string(name)] = *d.open.find(name)
 		}
-		cur.value.Data = named.data(c.command.holds)
-		work += len(cur.value.Data)
 	}
 	if r == readsCount {
-		cur.index = &index{}
 		cur.index.count.Store(int64(d.open.len()))
 	}
 	return cur, work, false
@@ -117,7 +112,10 @@ func (d *draft) take(e edit, r reach, whole bool) {
 	if e.kind == keep {
 		return
 	}
-	next := draft{last: e, exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
+	next := draft{last: e, exists: e.kind == put, value: e.value, left: e.value.TTL}
+	if e.continues() {
+		next.asOf = d.asOf
+	}
 	if !whole && e.kind == put {
 		next.open, next.stale, next.counted = d.open, d.stale || r == changesNamed, d.counted
 		next.room = d.room
@@ -128,7 +126,7 @@ func (d *draft) take(e edit, r reach, whole bool) {
 // close encodes the open collection if it has changed, and returns the work of that.
 func (d *draft) close() (work int) {
 	if d.stale {
-		d.value.Data = d.open.data(d.value.Type)
+		d.value.Data = d.open.value(d.value.Type, 0).Data
 		d.last.value.Data = d.value.Data
 		work = d.count(len(d.value.Data))
 	}
@@ -137,14 +135,11 @@ func (d *draft) close() (work int) {
 }
 
 // opened returns the hash, or the members of the sorted set, that a command changes.
-func (cur current) opened(t kv.Type) *hash {
-	switch {
-	case cur.open != nil:
+func (cur current) opened() *hash {
+	if cur.open != nil {
 		return cur.open
-	case t == kv.SortedSet:
-		return &hash{stored: openSortedSet(cur.value.Data, nil).members}
 	}
-	return openHash(cur.value.Data)
+	return &hash{stored: openCollection(cur.value, nil).fields}
 }
 
 // storing returns the edit that stores what opened has returned. The key is removed with its last field.
@@ -153,16 +148,8 @@ func (c *call) storing(cur current, h *hash) edit {
 		return edit{kind: remove}
 	}
 	v := kv.Value{Type: c.command.holds}
-	if cur.open == nil { // Otherwise the transaction encodes it later.
-		v.Data = h.data(v.Type)
+	if cur.open == nil { // Otherwise the draft encodes it later.
+		v = h.value(v.Type, 0)
 	}
-	return c.keeping(cur, v)
-}
-
-// data encodes a hash as the value of a type.
-func (h *hash) data(t kv.Type) []byte {
-	if t == kv.SortedSet {
-		return sortedSetValue(0, h).Data
-	}
-	return h.encode(nil)
+	return cur.keeping(v)
 }

@@ -69,6 +69,9 @@ func (f fields) len() int {
 
 // find returns the field with a name. A missing one has its place at the end of the data.
 func (f fields) find(name []byte) field {
+	if f.index.named != nil {
+		return f.index.named[string(name)]
+	}
 	if f.index.searches.Add(1) > scans {
 		return f.lookUp(name)
 	}
@@ -99,6 +102,8 @@ const scans = 16
 type index struct {
 	searches atomic.Int64
 	count    atomic.Int64 // Of the fields, or 0 while it is not known.
+	// named, if not nil, takes the place of the data. It has the fields that one read of a draft asks for.
+	named map[string]field
 
 	once sync.Once
 	seed maphash.Seed

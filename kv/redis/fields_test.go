@@ -25,7 +25,7 @@ func TestChangesKeepTheStoredFormat(t *testing.T) {
 	var list [][2]string
 	var data []byte
 	for range 500 {
-		h := openHash(data)
+		h := &hash{stored: openFields(data, nil)}
 		for range random.IntN(3 * scans) {
 			name := strings.Repeat("n", 9*random.IntN(30))
 			value := strings.Repeat("v", random.IntN(200))
@@ -58,7 +58,7 @@ func FuzzFields(f *testing.F) {
 		f.Add([]byte(data), []byte("a"))
 	}
 	f.Fuzz(func(t *testing.T, data, name []byte) {
-		h := openHash(data)
+		h := &hash{stored: openFields(data, nil)}
 		require.Equal(t, h.stored.find(name), h.stored.lookUp(name))
 		h.set(name, name)
 		require.NotEmpty(t, h.encode(nil))

@@ -4,9 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"slices"
-	"strconv"
-
-	"paxon/kv"
 )
 
 // hash is a hash that a command changes: the stored fields, and those that the command has named.
@@ -17,9 +14,6 @@ type hash struct {
 	grown  int               // By how many bytes the changes make the data longer.
 	added  int               // By how many fields.
 }
-
-// openHash shares the memory of data.
-func openHash(data []byte) *hash { return &hash{stored: openFields(data, nil)} }
 
 // find returns the field with a name, which need not exist. It searches the stored fields once for each name.
 func (h *hash) find(name []byte) *field {
@@ -59,7 +53,7 @@ func (h *hash) remove(name []byte) bool {
 	f := h.find(name)
 	was := f.exists
 	h.grown -= f.size()
-	f.exists = false
+	f.value, f.exists = nil, false
 	if was {
 		h.added--
 	}
@@ -91,62 +85,63 @@ func (h *hash) encode(head []byte) []byte {
 	return bytes.Join(pieces, nil) // Unlike make, it does not clear the memory first.
 }
 
-// changeHash applies f to the hash at the call's key. Its result is that of f, or an error that says why
-// nothing changes.
-func (c *call) changeHash(f func(*hash) any, then func(kv.Item, any) error) error {
+// changeHash applies f to the hash at the call's key. It returns whether it has changed the hash, and its
+// result. The key is removed with its last field.
+func (c *call) changeHash(f func(*hash) (changed bool, told any), then func(told any) error) error {
 	return c.change(func(cur current) (edit, any) {
-		h := cur.opened(kv.Hash)
-		result := f(h)
-		return c.storing(cur, h), result
+		h := cur.opened()
+		changed, told := f(h)
+		if !changed {
+			return edit{}, told
+		}
+		return c.storing(cur, h), told
 	}, then)
 }
 
-func (c *call) hset() error {
+func (c *call) hset() error  { return c.setFields(c.number) }
+func (c *call) hmset() error { return c.setFields(c.done) }
+
+func (c *call) setFields(then func(told any) error) error {
 	if len(c.args)%2 == 0 {
 		return errArity(c.command.name)
 	}
-	return c.changeHash(func(h *hash) any {
-		n := int64(0)
+	return c.changeHash(func(h *hash) (bool, any) {
+		before := h.added
 		for pair := range slices.Chunk(c.args[1:], 2) {
-			if h.set(pair[0], pair[1]) {
-				n++
-			}
+			h.set(pair[0], pair[1])
 		}
-		return n
-	}, func(item kv.Item, told any) error {
-		if c.command.name == "hmset" {
-			return c.ok()
-		}
-		return c.number(item, told)
-	})
+		return true, int64(h.added - before)
+	}, then)
 }
 
 func (c *call) hsetNX() error {
-	return c.change(func(cur current) (edit, any) {
-		h := cur.opened(kv.Hash)
-		if h.find(c.args[1]).exists {
-			return edit{}, false
-		}
-		h.set(c.args[1], c.args[2])
-		return c.storing(cur, h), true
+	return c.changeHash(func(h *hash) (bool, any) {
+		isNew := !h.find(c.args[1]).exists && h.set(c.args[1], c.args[2])
+		return isNew, isNew
 	}, c.whether)
 }
 
-// hdel removes the key with its last field.
 func (c *call) hdel() error {
-	return c.change(func(cur current) (edit, any) {
-		h := cur.opened(kv.Hash)
+	return c.changeHash(func(h *hash) (bool, any) {
 		n := int64(0)
 		for _, name := range c.args[1:] {
 			if h.remove(name) {
 				n++
 			}
 		}
-		if n == 0 {
-			return edit{}, n
-		}
-		return c.storing(cur, h), n
+		return n > 0, n
 	}, c.number)
+}
+
+// changeField gives the field that the call names the data that f returns, unless that is nil.
+func (c *call) changeField(f func(old *field) (data []byte, told any), then func(told any) error) error {
+	return c.changeHash(func(h *hash) (bool, any) {
+		data, told := f(h.find(c.args[1]))
+		if data != nil {
+			h.set(c.args[1], data)
+		}
+		return data != nil, told
+	}, then)
 }
 
 func (c *call) hincrBy() error {
@@ -154,20 +149,8 @@ func (c *call) hincrBy() error {
 	if !ok {
 		return errInteger
 	}
-	return c.changeHash(func(h *hash) any {
-		var old int64
-		if f := h.find(c.args[1]); f.exists {
-			var ok bool
-			if old, ok = parseInt(f.value); !ok {
-				return errHashInteger
-			}
-		}
-		sum := old + n
-		if (sum > old) != (n > 0) && n != 0 {
-			return errOverflow
-		}
-		h.set(c.args[1], strconv.AppendInt(nil, sum, 10))
-		return sum
+	return c.changeField(func(old *field) ([]byte, any) {
+		return addInteger(old.value, old.exists, n, errHashInteger)
 	}, c.number)
 }
 
@@ -179,20 +162,7 @@ func (c *call) hincrByFloat() error {
 	if n.IsInf() {
 		return errNotFinite
 	}
-	return c.changeHash(func(h *hash) any {
-		old := newFloat()
-		if f := h.find(c.args[1]); f.exists {
-			var ok bool
-			if old, ok = parseFloat(f.value); !ok {
-				return errHashFloat
-			}
-		}
-		sum, err := addFloats(old, n)
-		if err != nil {
-			return err
-		}
-		data := appendFloat(sum)
-		h.set(c.args[1], data)
-		return data
+	return c.changeField(func(old *field) ([]byte, any) {
+		return addFloat(old.value, old.exists, n, errHashFloat)
 	}, c.data)
 }

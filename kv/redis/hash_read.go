@@ -3,19 +3,21 @@ package redis
 // perField is the memory that a read takes for a field of a hash, or a member of a sorted set, that it holds.
 const perField = 160
 
-// readCollection is read for a hash or a sorted set. It also passes the index of the data.
-func (c *call) readCollection(then func(data []byte, x *index) error) error {
+// readCollection is read for a hash or a sorted set.
+func (c *call) readCollection(then func(collection) error) error {
 	return c.read(func(cur current) error {
-		data := cur.value.Data
-		if cur.index != nil {
-			return then(data, cur.index)
+		data, x := cur.value.Data, cur.index
+		if spreadOf(cur.value) != 0 && c.steps != nil {
+			return errSpread
 		}
-		if err := c.needsBeside(data, 0); err != nil {
-			return err
+		if x == nil {
+			if err := c.needsBeside(data, 0); err != nil {
+				return err
+			}
+			x = c.server.indexes.of(c.key, data)
+			defer c.server.indexes.keep(c.key, data, x)
 		}
-		x := c.server.indexes.of(c.key, data)
-		defer c.server.indexes.keep(c.key, data, x)
-		return then(data, x)
+		return then(openCollection(cur.value, x))
 	})
 }
 
@@ -36,13 +38,8 @@ func (c *call) needsSearches(f fields, names [][]byte) error {
 	return c.needsBeside(f.data, len(f.data))
 }
 
-// readHash reads the hash at the call's key.
-func (c *call) readHash(then func(fields) error) error {
-	return c.readCollection(func(data []byte, x *index) error { return then(openFields(data, x)) })
-}
-
 func (c *call) hget() error {
-	return c.readHash(func(h fields) error { return c.found(h.find(c.args[1])) })
+	return c.readCollection(func(h collection) error { return c.found(h.find(c.args[1])) })
 }
 
 // found answers the value of a field, or null.
@@ -55,9 +52,9 @@ func (c *client) found(f field) error {
 
 // hmget adds up the values first, because a short request may name a long one many times.
 func (c *call) hmget() error {
-	return c.readHash(func(h fields) error {
+	return c.readCollection(func(h collection) error {
 		names := c.args[1:]
-		if err := c.needsSearches(h, names); err != nil {
+		if err := c.needsSearches(h.fields, names); err != nil {
 			return err
 		}
 		all := make([]field, len(names))
@@ -68,55 +65,49 @@ func (c *call) hmget() error {
 				return nil
 			}
 		}
-		c.array(len(all))
-		for _, f := range all {
-			_ = c.found(f)
-		}
-		return nil
+		return arrayOf(c.client, all, c.found)
 	})
 }
 
-func (c *call) hgetAll() error {
-	return c.readHash(func(h fields) error {
-		c.mapping(h.len())
+func (c *call) hgetAll() error { return c.allFields(c.mapping, true, true) }
+func (c *call) hkeys() error   { return c.allFields(c.array, true, false) }
+func (c *call) hvals() error   { return c.allFields(c.array, false, true) }
+
+// allFields answers the names of all fields, their values, or both.
+func (c *call) allFields(begin func(n int), names, values bool) error {
+	return c.readCollection(func(h collection) error {
+		begin(h.len())
 		for name, value := range h.all {
-			_ = c.bulk(name)
-			_ = c.bulk(value)
+			if names {
+				_ = c.bulk(name)
+			}
+			if values {
+				_ = c.bulk(value)
+			}
 		}
 		return nil
 	})
 }
 
-func (c *call) hkeys() error {
-	return c.readHash(func(h fields) error {
-		c.array(h.len())
-		for name := range h.all {
-			_ = c.bulk(name)
+// cardinality is HLEN and ZCARD.
+func (c *call) cardinality() error {
+	return c.readCollection(func(s collection) error {
+		if s.spread == 0 {
+			return c.integer(int64(s.len()))
 		}
-		return nil
+		all := &selection{}
+		return c.selectSpread(s, all, func() error { return c.integer(int64(all.count)) })
 	})
-}
-
-func (c *call) hvals() error {
-	return c.readHash(func(h fields) error {
-		c.array(h.len())
-		for _, value := range h.all {
-			_ = c.bulk(value)
-		}
-		return nil
-	})
-}
-
-func (c *call) hlen() error {
-	return c.readHash(func(h fields) error { return c.integer(int64(h.len())) })
 }
 
 func (c *call) hexists() error {
-	return c.readHash(func(h fields) error { return c.boolean(h.find(c.args[1]).exists) })
+	return c.readCollection(func(h collection) error { return c.boolean(h.find(c.args[1]).exists) })
 }
 
 func (c *call) hstrlen() error {
-	return c.readHash(func(h fields) error { return c.integer(int64(len(h.find(c.args[1]).value))) })
+	return c.readCollection(func(h collection) error {
+		return c.integer(int64(len(h.find(c.args[1]).value)))
+	})
 }
 
 // hscan answers all fields at once, as Redis does for a small hash.
@@ -124,7 +115,7 @@ func (c *call) hscan() error {
 	if _, ok := parseCursor(c.args[1]); !ok {
 		return errCursor
 	}
-	return c.readHash(func(h fields) error {
+	return c.readCollection(func(h collection) error {
 		if err := c.needsBeside(h.data, perField*h.len()); err != nil {
 			return err
 		}
@@ -156,9 +147,5 @@ func (c *call) scanned(pairs [][]byte) error {
 	}
 	c.array(2)
 	_ = c.text("0")
-	c.array(len(fit))
-	for _, b := range fit {
-		_ = c.bulk(b)
-	}
-	return nil
+	return arrayOf(c.client, fit, c.bulk)
 }

@@ -27,7 +27,7 @@ func (c *call) configGet() error {
 	}
 	told := map[string]string{}
 	for _, arg := range c.args {
-		pattern := strings.ToLower(string(arg))
+		pattern := lower(arg)
 		for name := range settings {
 			matches, err := c.matches(pattern, name)
 			switch _, is := told[name]; {
@@ -167,8 +167,7 @@ func (c *call) role() error {
 	c.array(3)
 	_ = c.text("master")
 	_ = c.integer(0)
-	c.array(0)
-	return nil
+	return c.texts()
 }
 
 func (c *call) noCluster() error { return errNoCluster }
@@ -176,7 +175,7 @@ func (c *call) noCluster() error { return errNoCluster }
 // asked reports whether INFO was asked for a section.
 func (c *call) asked(section string) bool {
 	return len(c.args) == 0 || slices.ContainsFunc(c.args, func(arg []byte) bool {
-		switch strings.ToLower(string(arg)) {
+		switch lower(arg) {
 		case "all", "default", "everything":
 			return true
 		default:

@@ -1,6 +1,10 @@
 package redis
 
-import "bytes"
+import (
+	"bytes"
+	"encoding/hex"
+	"strings"
+)
 
 // errQuotes is the error of Redis for a line with unbalanced quotes.
 const errQuotes = protocolError("unbalanced quotes in request")
@@ -68,10 +72,10 @@ func unquote(b []byte, quote byte) (text, after []byte, ok bool) {
 		case c == '\\' && quote == '\'' && i+1 < len(b) && b[i+1] == '\'':
 			i++
 			c = '\''
-		case c == '\\' && quote == '"' && i+3 < len(b) && b[i+1] == 'x' &&
-			isHex(b[i+2]) && isHex(b[i+3]):
-			c = hex(b[i+2])<<4 | hex(b[i+3])
+		case c == '\\' && quote == '"' && i+3 < len(b) && b[i+1] == 'x' && isHex(b[i+2:i+4]):
+			text, _ = hex.AppendDecode(text, b[i+2:i+4])
 			i += 3
+			continue
 		case c == '\\' && quote == '"' && i+1 < len(b):
 			i++
 			c = unescape(b[i])
@@ -82,31 +86,16 @@ func unquote(b []byte, quote byte) (text, after []byte, ok bool) {
 }
 
 func unescape(c byte) byte {
-	switch c {
-	case 'n':
-		return '\n'
-	case 'r':
-		return '\r'
-	case 't':
-		return '\t'
-	case 'b':
-		return '\b'
-	case 'a':
-		return '\a'
-	default:
-		return c
+	if i := strings.IndexByte("nrtba", c); i >= 0 {
+		return "\n\r\t\b\a"[i]
 	}
+	return c
 }
 
 func isSpace(c byte) bool { return c == ' ' || c >= '\t' && c <= '\r' }
 
-func isHex(c byte) bool {
-	return c >= '0' && c <= '9' || c >= 'a' && c <= 'f' || c >= 'A' && c <= 'F'
-}
-
-func hex(c byte) byte {
-	if c <= '9' {
-		return c - '0'
-	}
-	return c&^0x20 - 'A' + 10
+// isHex reports whether b is an even number of hexadecimal digits.
+func isHex(b []byte) bool {
+	_, err := hex.AppendDecode(nil, b)
+	return err == nil
 }

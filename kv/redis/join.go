@@ -1,7 +1,6 @@
 package redis
 
 import (
-	"encoding/binary"
 	"iter"
 	"maps"
 	"slices"
@@ -40,9 +39,9 @@ func (j *Joiner) Joined() iter.Seq2[string, kv.Item] {
 	return func(yield func(string, kv.Item) bool) {
 		for _, key := range slices.Sorted(maps.Keys(j.sets)) {
 			item := j.sets[key]
-			cur, _ := look(item) // Takes has decoded it.
-			s := openSortedSet(cur.value.Data, nil)
-			members := &hash{stored: s.members}
+			head, _ := kv.Decode(item.Value) // Takes has decoded it.
+			s := openCollection(head, nil)
+			members := &hash{stored: s.fields}
 			for part := range spread {
 				for name, value := range openFields(j.parts[partKey(s.spread, part)], nil).all {
 					if _, is := decodeScore(value); is {
@@ -52,8 +51,8 @@ func (j *Joiner) Joined() iter.Seq2[string, kv.Item] {
 					}
 				}
 			}
-			v := sortedSetValue(0, members)
-			if item.Value = v.Encode(); len(v.Data) > binary.Size(s.spread) && !yield(key, item) {
+			item.Value = members.value(kv.SortedSet, 0).Encode()
+			if members.size() > 0 && !yield(key, item) {
 				return
 			}
 		}

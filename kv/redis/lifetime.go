@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"strings"
@@ -20,7 +21,7 @@ type lifetime struct {
 // take reads an option at the beginning of args, and returns how many arguments it has. It returns 0 if
 // the option is not among those allowed, or if another one came before. The same option may come twice.
 func (l *lifetime) take(args [][]byte, allowed string) int {
-	option := strings.ToUpper(string(args[0]))
+	option := upper(args[0])
 	if l.option != "" && l.option != option || !strings.Contains(allowed, " "+option+" ") {
 		return 0
 	}
@@ -33,6 +34,16 @@ func (l *lifetime) take(args [][]byte, allowed string) int {
 	}
 	l.option, l.given = option, args[1]
 	return 2
+}
+
+// parseLifetime is take for a command that has no other options.
+func parseLifetime(args [][]byte, allowed string) (l lifetime, ok bool) {
+	for n := 0; len(args) > 0; args = args[n:] {
+		if n = l.take(args, allowed); n == 0 {
+			return l, false
+		}
+	}
+	return l, true
 }
 
 // The options that commands allow, each between spaces.
@@ -82,12 +93,12 @@ func (l *lifetime) in(n int64, unit time.Duration, at bool, name string) error {
 }
 
 // put returns the edit that gives a key a value for this lifetime. The key has the value cur now.
-func (l *lifetime) put(c *call, cur current, data []byte) edit {
+func (l *lifetime) put(cur current, data []byte) edit {
 	switch {
 	case l.past:
 		return edit{kind: remove}
 	case l.option == "KEEPTTL":
-		return c.keeping(cur, kv.Value{Data: data})
+		return cur.keeping(kv.Value{Data: data})
 	default:
 		return edit{put, kv.Value{TTL: l.ttl, Data: data}}
 	}
@@ -110,25 +121,16 @@ func (c *call) expireAt() error  { return c.expireIn(time.Second, true) }
 func (c *call) pexpireAt() error { return c.expireIn(time.Millisecond, true) }
 
 func (c *call) expireIn(unit time.Duration, at bool) error {
-	var nx, xx, gt, lt bool
+	var o flags
 	for _, option := range c.args[2:] {
-		switch strings.ToUpper(string(option)) {
-		case "NX":
-			nx = true
-		case "XX":
-			xx = true
-		case "GT":
-			gt = true
-		case "LT":
-			lt = true
-		default:
+		if !o.set(option, "NX", "XX", "GT", "LT") {
 			return replyError("ERR Unsupported option " + printable(option, 128))
 		}
 	}
-	if nx && (xx || gt || lt) {
+	switch {
+	case o.nx && (o.xx || o.gt || o.lt):
 		return errExpireOptions
-	}
-	if gt && lt {
+	case o.gt && o.lt:
 		return errExpireCompare
 	}
 	n, ok := parseInt(c.args[1])
@@ -140,15 +142,15 @@ func (c *call) expireIn(unit time.Duration, at bool) error {
 		return err
 	}
 	return c.change(func(cur current) (edit, any) {
-		left := c.left(cur) // 0 means for ever.
-		if !cur.exists || nx && left > 0 || xx && left == 0 ||
-			gt && (left == 0 || l.ttl <= left) || lt && left > 0 && l.ttl >= left {
+		left := cur.left // 0 means for ever.
+		if !cur.exists || o.nx && left > 0 || o.xx && left == 0 ||
+			o.gt && (left == 0 || l.ttl <= left) || o.lt && left > 0 && l.ttl >= left {
 			return edit{}, false
 		}
 		if spreadOf(cur.value) != 0 {
 			return edit{}, errSpread
 		}
-		e := l.put(c, cur, cur.value.Data)
+		e := l.put(cur, cur.value.Data)
 		e.value.Type = cur.value.Type
 		return e, true
 	}, c.whether)
@@ -163,47 +165,33 @@ func (c *call) persist() error {
 	}, c.whether)
 }
 
-func (c *call) ttl() error {
-	return c.timeLeft(func(left time.Duration) int64 { return seconds(left.Milliseconds()) })
-}
+func (c *call) ttl() error         { return c.timeLeft(time.Second, false) }
+func (c *call) pttl() error        { return c.timeLeft(time.Millisecond, false) }
+func (c *call) expireTime() error  { return c.timeLeft(time.Second, true) }
+func (c *call) pexpireTime() error { return c.timeLeft(time.Millisecond, true) }
 
-func (c *call) pttl() error { return c.timeLeft(time.Duration.Milliseconds) }
-
-func (c *call) expireTime() error {
-	return c.timeLeft(func(left time.Duration) int64 { return seconds(sinceEpoch(left)) })
-}
-
-func (c *call) pexpireTime() error { return c.timeLeft(sinceEpoch) }
-
-// seconds rounds milliseconds to seconds.
-func seconds(ms int64) int64 { return (ms + 500) / 1000 }
-
-// sinceEpoch returns when a remaining lifetime ends, in milliseconds since 1970 by the clock of this process.
-// A time.Duration since 1970 would end in the year 2262.
-func sinceEpoch(left time.Duration) int64 { return time.Now().Add(left).UnixMilli() }
-
-func (c *call) timeLeft(in func(time.Duration) int64) error {
+// timeLeft answers the remaining lifetime, rounded to a unit. With at set, it answers when that ends: in
+// units since 1970, by the clock of this process.
+func (c *call) timeLeft(unit time.Duration, at bool) error {
 	return c.read(func(cur current) error {
+		ms, each := cur.left.Milliseconds(), unit.Milliseconds()
 		switch {
 		case !cur.exists:
 			return c.integer(-2)
 		case cur.value.TTL == 0:
 			return c.integer(-1)
-		default:
-			return c.integer(in(c.left(cur)))
+		case at: // A time.Duration since 1970 would end in the year 2262.
+			ms = cmp.Or(cur.asOf, time.Now()).Add(cur.left).UnixMilli()
 		}
+		return c.integer((ms + each/2) / each)
 	})
 }
 
 // getEx answers a value, and changes its lifetime.
 func (c *call) getEx() error {
-	var l lifetime
-	for rest := c.args[1:]; len(rest) > 0; {
-		n := l.take(rest, readLifetimes)
-		if n == 0 {
-			return errSyntax
-		}
-		rest = rest[n:]
+	l, ok := parseLifetime(c.args[1:], readLifetimes)
+	if !ok {
+		return errSyntax
 	}
 	if l.option == "" {
 		return c.get()
@@ -220,6 +208,6 @@ func (c *call) getEx() error {
 		if !cur.exists || l.option == "PERSIST" && cur.value.TTL == 0 {
 			return edit{}, cur
 		}
-		return l.put(c, cur, cur.value.Data), cur
+		return l.put(cur, cur.value.Data), cur
 	}, c.before)
 }

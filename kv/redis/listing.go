@@ -103,7 +103,8 @@ func (l *listing) part(
 	// That a key is due is no reason to leave it out: this process may have missed that it was set again.
 	if len(due) <= l.deletions {
 		l.deletions -= len(due)
-		err = l.call.readDue(due, over)
+		// A read deletes such a key, unless it was set again.
+		err = l.call.readFound(due, func(key string, cur current) { over[key] = !cur.exists })
 	}
 	return slices.DeleteFunc(keys, func(key string) bool { return over[key] }), next, err
 }
@@ -138,21 +139,13 @@ func (l *listing) confirm(keys []string) ([]string, error) {
 	return slices.DeleteFunc(keys, func(key string) bool { return gone[key] }), err
 }
 
-// readDue reads some keys whose lifetime is over, which deletes each unless it was set again. It notes in
-// gone whether they are missing afterwards.
-func (c *call) readDue(keys []string, gone map[string]bool) error {
-	if len(keys) == 0 {
-		return nil
-	}
+// readFound reads keys that a listing has found, and calls see with each value.
+func (c *call) readFound(keys []string, see func(key string, cur current)) error {
 	if err := c.needsAll(keys); err != nil {
 		return err
 	}
-	return c.now(len(keys), func(one *call, i int) func() error {
-		end := one.beginRead(keys[i])
-		return func() error {
-			cur, err := end()
-			gone[keys[i]] = !cur.exists
-			return err
-		}
-	}, func() error { return nil })
+	return c.beginReads(keys, func(i int, cur current) error {
+		see(keys[i], cur)
+		return nil
+	})()
 }

@@ -80,7 +80,7 @@ func (c *client) makeRoom() error {
 // requestBytes returns the memory of the requests that the connection holds.
 func (c *client) requestBytes() int {
 	a := &c.about
-	n := c.in.cost + c.batch.cost + cap(c.ahead) + len(a.name) + len(a.library) + len(a.libraryVersion)
+	n := c.in.cost + c.unanswered + cap(c.ahead) + len(a.name) + len(a.library) + len(a.libraryVersion)
 	if c.multi != nil {
 		n += c.multi.cost
 	}
@@ -113,6 +113,7 @@ func (c *client) needs(bytes int) error {
 
 // weigh sets the weight of a command: the bytes of the long values that it will have in flight.
 func (c *call) weigh() {
+	c.weight, c.longest = 0, 0
 	switch {
 	case c.err != nil:
 	case c.transaction != nil:
@@ -151,7 +152,7 @@ func (c *call) needsAll(keys []string) error {
 // reserve borrows the memory for the weight of a command. It may carry out the batch first. A refusal
 // becomes the answer to the command, and the error is one of writing answers.
 func (c *client) reserve(next *call) error {
-	if c.values.try(c.batch.weight + next.weight + len(c.out) - ownAnswer) {
+	if c.values.try(c.batch.weight + c.batch.weightOf(next) + len(c.out) - ownAnswer) {
 		return nil
 	}
 	if err := c.makeRoom(); err != nil {
@@ -164,8 +165,12 @@ func (c *client) reserve(next *call) error {
 }
 
 // affords is called by the function of a change before it copies so many bytes. They exceed the weight of the
-// command if the value has grown since. The engine calls the function, so it cannot wait for memory.
+// command if the value has grown since. The engine calls the function, so it cannot wait for memory. The
+// copies of a step are counted by its transaction or run.
 func (c *call) affords(bytes int) bool {
+	if c.steps != nil {
+		return true
+	}
 	m, more := &c.server.memory, int64(bytes-c.weight)
 	if more <= ownAnswer {
 		return true

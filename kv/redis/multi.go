@@ -162,43 +162,27 @@ func (c *call) exec() error {
 	if t == nil {
 		return errExec
 	}
-	s := &t.steps
-	s.begin()
-	for _, one := range t.calls {
-		if len(one.keys) > 0 {
-			one.ctx, one.steps, s.adding = c.ctx, s, one
-			one.err = one.command.run(one)
-		}
-	}
-	s.sumAppends()
-	apply := func(all []current) ([]edit, any) { return s.apply(all, c) }
-	answer := func(told any) error {
-		var is bool
-		if s.results, is = told.([]result); !is {
+	answer := func(ran bool) error {
+		if !ran {
 			c.server.counts.watchFailed.Add(1)
 			return c.nullArray()
 		}
 		c.server.counts.committed.Add(1)
 		return c.answers(t.calls)
 	}
-	switch {
-	case s.watched.broken():
-		c.then = func() error { return answer(nil) }
+	if c.steps != nil { // The transaction is part of a run.
+		c.steps.addCalls(t.calls)
+		c.then = func() error { return answer(true) }
 		return nil
-	case len(s.keys) == 0:
-		c.then = func() error { return answer([]result{}) }
-		return nil
-	case !s.writes && c.server.transactor != nil:
-		return c.readAll(s.keys, func(all []current) error {
-			_, told := apply(all)
-			if err, failed := told.(error); failed {
-				return err
-			}
-			return answer(told)
-		})
 	}
-	c.blind = !s.reads
-	return c.changeAll(s.keys, apply, answer)
+	s := &t.steps
+	if s.reads = s.watched != nil; s.reads {
+		for _, key := range s.watched.keys {
+			s.place(key)
+		}
+	}
+	s.addCalls(t.calls)
+	return c.commit(s, func(all []current) ([]edit, any) { return s.apply(all, c) }, answer)
 }
 
 // answers appends the answers to all commands of a transaction. Commands without a key run here. The

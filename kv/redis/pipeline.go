@@ -15,10 +15,9 @@ import (
 // after the other, and answered in order. A batch has only commands that have arrived already: it never
 // waits for more.
 type batch struct {
-	calls  []*call
-	size   int                // Bytes of their arguments.
-	keys   map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
-	copies copies
+	calls []*call
+	size  int                // Bytes of their arguments.
+	keys  map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
 	// observers stop when the batch ends. They are those of the watches that it ends, and those of its WATCH
 	// commands. A watch that takes over an observer leaves nil in its place.
 	observers [][]*kv.Observer
@@ -29,9 +28,17 @@ type batch struct {
 	// settles says that a call changes the connection as it is answered, which a later MULTI must wait for.
 	settles bool
 
-	commands     int // Those of the calls. An EXEC counts as those of its transaction.
-	cost, weight int // The sums of those of the calls.
-	lifetimes    int // How many the calls have begun.
+	// These are sums over the calls. An EXEC counts as the commands of its transaction.
+	commands, arguments, weight int
+	copied                      int  // See copyBytes.
+	lifetimes                   int  // How many the calls have begun.
+	wide                        bool // A call may make a value of any length.
+
+	// uses has the keys whose values the calls copy, or that are long. For each it counts the commands from
+	// the first copy on.
+	uses  map[string]int
+	runs  bool // The calls are carried out as runs: see run.go.
+	mixed bool // One of them cannot be in a run.
 
 	// All waits of a command share one deadline (KR3).
 	waited   time.Duration // For memory, since the last batch.
@@ -58,13 +65,23 @@ func (c *client) take(q request) error {
 	if c.multi != nil && !next.isNow() {
 		return c.queue(next)
 	}
-	c.in.cost = next.cost // That of EXEC has its transaction.
-	if next.weigh(); !c.joins(next) {
+	next.shared = next.shares()
+	c.unanswered, c.in.cost = c.unanswered+next.cost, 0 // The cost of EXEC has its transaction.
+	return c.join(next)
+}
+
+// join is take for a command that is not queued.
+func (c *client) join(next *call) error {
+	pending := next.steps == nil // Otherwise a run has carried it out, and only its answer is left.
+	if next.weight = 0; pending {
+		next.weigh()
+	}
+	if !c.joins(next) {
 		if err := c.carryOut(); err != nil {
 			return err
 		}
 	}
-	if c.overdue && next.err == nil && !next.command.local {
+	if c.overdue && pending && next.err == nil && !next.command.local {
 		next.err = errNotBegun
 	}
 	if next.weight > 0 && next.err == nil {
@@ -73,10 +90,8 @@ func (c *client) take(q request) error {
 		}
 	}
 	b := &c.batch
-	b.countCopy(next)
-	b.cost, b.weight, c.in.cost = b.cost+next.cost, b.weight+next.weight, 0
 	b.add(next)
-	if !next.shares() || next.asksObserversLate() {
+	if !next.shared || next.asksObserversLate() {
 		return c.carryOut()
 	}
 	if c.server.transactor != nil {
@@ -92,12 +107,34 @@ func (c *client) take(q request) error {
 
 // add appends a call, behind the statuses.
 func (b *batch) add(next *call) {
+	b.runs = b.runs || b.runsWith(next)
+	b.mixed = b.mixed || !next.fitsRun()
+	b.copied += b.copyBytes(next)
+	next.weight = b.weightOf(next)
 	next.statuses, b.statuses = b.statuses, nil
-	b.calls, b.size = append(b.calls, next), b.size+next.size
+	b.calls, b.size, b.weight = append(b.calls, next), b.size+next.size, b.weight+next.weight
 	b.commands += max(len(next.inner()), 1)
-	b.settles = b.settles || slices.ContainsFunc(next.inner(), func(one *call) bool {
-		return len(one.keys) == 0 || one.command.name == "watch"
-	})
+	b.arguments += next.arguments()
+	for _, one := range next.inner() {
+		copying, wide := one.copying()
+		b.wide = b.wide || wide
+		b.settles = b.settles || len(one.keys) == 0 || one.command.name == "watch"
+		switch {
+		case !one.single:
+		case copying, b.uses[one.key] > 0:
+			b.uses[one.key]++
+		case one.weight > 0:
+			b.uses[one.key] = 0
+		}
+	}
+}
+
+// arguments returns how many a command has, with its name and those of its transaction.
+func (c *call) arguments() int {
+	if c.transaction != nil {
+		return 1 + c.transaction.args
+	}
+	return 1 + len(c.args)
 }
 
 // inner returns the commands that a call carries out: those of its transaction, or itself.
@@ -111,15 +148,23 @@ func (c *call) inner() []*call {
 // joins reports whether a command may be in flight together with the batch, which KR1 decides.
 func (c *client) joins(next *call) bool {
 	b, l := &c.batch, &c.server.config.Limits
+	heaviest := l.Value
+	if next.err == nil && next.command.reach != wholeValue { // The batch may yet become one of runs.
+		heaviest = l.runBytes()
+	}
 	switch {
 	case len(b.calls) == 0:
 		return true
-	case !next.shares() || b.commands >= l.Pipeline || b.size+next.size > l.Request:
+	case !next.shared || b.size+next.size > l.Request:
 		return false
-	case b.copies.bytes+b.copyBytes(next) > l.Answer, next.weight > 0 && b.weight+next.weight > l.Value:
+	case !c.byKey && c.server.transactor == nil && b.keys[next.key] == nil:
+		return false
+	case b.runsWith(next):
+		return b.hasRoomInRun(next)
+	case b.runs, b.commands >= l.Pipeline, b.copied+b.copyBytes(next) > l.Answer:
 		return false
 	default:
-		return c.byKey || c.server.transactor != nil || b.keys[next.key] != nil
+		return next.weight == 0 || b.weight+next.weight <= heaviest
 	}
 }
 
@@ -137,28 +182,21 @@ func (c *client) carryOut() error {
 	if len(b.calls) == 0 {
 		return nil
 	}
-	defer func() {
-		b.stopObservers()
-		clear(b.calls)
-		clear(b.keys)
-		b.copies.next(b.size)
-		b.calls, b.size, b.cost, b.weight, c.pending, c.matched = b.calls[:0], 0, 0, 0, nil, 0
-		b.waited, b.deadline, b.lifetimes = 0, time.Time{}, 0
-		b.statuses, b.settles, b.commands = nil, false, 0
-		if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
-			c.repay()
-		}
-	}()
-	now, longest := time.Now(), time.Duration(0)
+	now, longest, cost := time.Now(), time.Duration(0), 0
 	c.about.note(b.calls[len(b.calls)-1].command, now)
 	for _, one := range b.calls {
-		longest = max(longest, one.time())
+		longest, cost = max(longest, one.time()), cost+one.cost
 	}
 	b.deadline, b.blocked = now.Add(longest-b.waited), 0
 	ctx, cancel := context.WithDeadline(c.base, b.deadline)
-	defer cancel()
 	c.begun = len(c.out)
 	c.beginAll(ctx, now)
+	if b.runs && !c.carryOutRuns(ctx) {
+		cancel()
+		return c.carryOutAgain(time.Since(now))
+	}
+	defer c.endBatch(cost)
+	defer cancel()
 	if err := c.answerAll(); err != nil {
 		return err
 	}
@@ -169,21 +207,39 @@ func (c *client) carryOut() error {
 	return nil
 }
 
-// beginAll begins the commands of the batch. None overtakes a write that has waited in vain (KR1).
+// endBatch empties the batch, and returns its memory. The commands that it has answered had the given cost.
+func (c *client) endBatch(cost int) {
+	b := &c.batch
+	b.stopObservers()
+	clear(b.keys)
+	clear(b.uses)
+	*b = batch{calls: b.calls[:0], keys: b.keys, uses: b.uses}
+	if cap(b.calls) > 2*c.server.config.Limits.Pipeline { // An idle connection keeps nothing of a run.
+		b.calls, b.keys, b.uses = nil, map[string]*access{}, map[string]int{}
+	}
+	c.unanswered, c.pending, c.matched = c.unanswered-cost, nil, 0
+	if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
+		c.repay()
+	}
+}
+
+// beginAll begins the commands of the batch, except those of runs. None overtakes a write that has waited in
+// vain (KR1).
 func (c *client) beginAll(ctx context.Context, now time.Time) {
-	stuck := false
+	stuck, ready := false, false
 	for _, one := range c.batch.calls {
+		if one.steps != nil { // Its run has been carried out, beside another that was refused.
+			continue
+		}
 		one.ctx, one.began = ctx, now
 		if one.err == nil && stuck {
 			one.err = errNotBegun
 		}
-		if one.err == nil && one.writes() {
-			if one.err = c.server.readOnly(); one.err == nil {
-				one.err = c.server.await(ctx)
-				stuck = one.err != nil
-			}
+		if one.err == nil && !ready && one.writes() {
+			stuck, one.err = c.server.mayWrite(ctx)
+			ready = one.err == nil
 		}
-		if one.err == nil {
+		if one.err == nil && !one.inRun() {
 			one.err = one.command.run(one)
 		}
 	}
@@ -220,24 +276,20 @@ func (c *call) writes() bool {
 	return writes(c) || slices.ContainsFunc(c.inner(), writes)
 }
 
-// readOnly follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.
-func (s *Server) readOnly() error {
+// mayWrite follows Config.ReadOnly and Config.Await. MISCONF is the code of Redis for a server that cannot
+// save. Stuck says that the wait has been in vain.
+func (s *Server) mayWrite(ctx context.Context) (stuck bool, _ error) {
 	if s.config.ReadOnly != nil {
 		if err := s.config.ReadOnly(); err != nil {
-			return replyError("MISCONF " + err.Error())
+			return false, replyError("MISCONF " + err.Error())
 		}
 	}
-	return nil
-}
-
-// await follows Config.Await.
-func (s *Server) await(ctx context.Context) error {
 	if s.config.Await != nil {
 		if err := s.config.Await(ctx); err != nil {
-			return replyError("ERR not carried out: " + err.Error())
+			return true, replyError("ERR not carried out: " + err.Error())
 		}
 	}
-	return nil
+	return false, nil
 }
 
 // finish calls then. The operations that it begins do not lose the time of a slow reader.
@@ -299,9 +351,3 @@ func (c *client) collect() error {
 	c.repay()
 	return c.flush()
 }
-
-// The arguments of PAXON.ORDER: which commands of a client keep their order.
-const (
-	orderConnection = "CONNECTION"
-	orderKey        = "KEY"
-)

@@ -42,7 +42,6 @@ func (c *client) Read(p []byte) (int, error) {
 	if !c.more {
 		c.overdue = false
 	}
-	c.batch.copies.forget()
 	n, err := c.receive(p)
 	c.more = n == len(p) || c.cutShort()
 	return n, err
@@ -68,9 +67,11 @@ func (c *client) readAhead() {
 	}
 	if n == 0 {
 		c.server.buffers.put(b)
+		c.more = false
 		return
 	}
-	c.ahead, c.more = b[:n], n == len(b) || c.cutShort()
+	// A socket holds only a part of a long pipeline, and each end of a run costs a copy of its values.
+	c.ahead, c.more = b[:n], n == len(b) || c.cutShort() || c.batch.runs && n >= shortBuffer
 	c.pace.Moved(n)
 }
 

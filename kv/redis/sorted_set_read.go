@@ -3,94 +3,86 @@ package redis
 import (
 	"math"
 	"slices"
-	"strings"
 )
-
-// readSortedSet reads the sorted set at the call's key.
-func (c *call) readSortedSet(then func(sortedSet) error) error {
-	return c.readCollection(func(data []byte, x *index) error {
-		s := openSortedSet(data, x)
-		if s.spread != 0 && c.steps != nil {
-			return errSpread
-		}
-		return then(s)
-	})
-}
 
 // readScores reads the scores of some members, NaN for one that there is not.
 func (c *call) readScores(members [][]byte, then func([]float64) error) error {
-	return c.readSortedSet(func(s sortedSet) error {
-		if err := c.needsSearches(s.members, members); err != nil {
+	return c.readCollection(func(s collection) error {
+		if err := c.needsSearches(s.fields, members); err != nil {
 			return err
 		}
 		scores := make([]float64, len(members))
-		look := func(i int, in ...fields) {
-			scores[i] = math.NaN()
-			for _, h := range in {
-				if f := h.find(members[i]); f.exists {
-					if score, is := decodeScore(f.value); is {
-						scores[i] = score
-					}
-					return
-				}
+		var parts []string
+		for i, member := range members {
+			scores[i] = scoreOf(s.find(member))
+			if s.spread != 0 {
+				parts = append(parts, s.partOf(member))
 			}
 		}
 		if s.spread == 0 {
-			for i := range members {
-				look(i, s.members)
-			}
 			return then(scores)
 		}
-		if err := c.needsParts(s, len(members)); err != nil {
+		err := c.readParts(s, parts, func(i int, part fields) error {
+			if f := part.find(members[i]); f.exists {
+				scores[i] = scoreOf(f)
+			}
+			return nil
+		})
+		if err != nil {
 			return err
 		}
-		return c.now(len(members), func(one *call, i int) func() error {
-			end := one.beginRead(partKey(s.spread, partOf(members[i])))
-			return func() error {
-				cur, err := end()
-				look(i, openFields(cur.value.Data, nil), s.members)
-				return err
-			}
-		}, func() error { return then(scores) })
+		return then(scores)
 	})
 }
 
-// readMembers reads the sorted set at the call's key into a selection.
+// scoreOf returns the score in a field, or NaN if it has none.
+func scoreOf(f field) float64 {
+	if score, is := decodeScore(f.value); is {
+		return score
+	}
+	return math.NaN()
+}
+
+// readParts reads some parts of a spread set, and calls see with the members of each.
+func (c *call) readParts(s collection, keys []string, see func(i int, part fields) error) error {
+	if err := c.needsParts(s, len(keys)); err != nil {
+		return err
+	}
+	return c.beginReads(keys, func(i int, cur current) error {
+		return see(i, openFields(cur.value.Data, nil))
+	})()
+}
+
+// readMembers adds all members of the sorted set at the call's key to a selection.
 func (c *call) readMembers(into *selection, then func() error) error {
-	return c.readSortedSet(func(s sortedSet) error { return c.selectMembers(s, into, then) })
-}
-
-// selectMembers adds all members of a set to a selection.
-func (c *call) selectMembers(s sortedSet, into *selection, then func() error) error {
-	if s.spread != 0 {
-		return c.selectSpread(s, into, then)
-	}
-	held := 2 * into.most
-	if held > len(s.members.data)/perField { // Counting the members is worth its time.
-		held = min(held, s.members.len())
-	}
-	if err := c.needsBeside(s.members.data, perField*held); err != nil {
-		return err
-	}
-	for name, value := range s.members.all {
-		if score, is := decodeScore(value); is {
-			into.add(scored{name, score})
+	return c.readCollection(func(s collection) error {
+		if s.spread != 0 {
+			return c.selectSpread(s, into, then)
 		}
-	}
-	return then()
+		held := 2 * into.most
+		if held > len(s.data)/perField { // Counting the members is worth its time.
+			held = min(held, s.len())
+		}
+		if err := c.needsBeside(s.data, perField*held); err != nil {
+			return err
+		}
+		for name, value := range s.all {
+			if score, is := decodeScore(value); is {
+				into.add(scored{name, score})
+			}
+		}
+		return then()
+	})
 }
 
-// selectSpread is selectMembers for a spread set. Its members are not read at one time: another client may
+// selectSpread is readMembers for a spread set. Its members are not read at one time: another client may
 // see a change of one member, and this one a later change of another.
-func (c *call) selectSpread(s sortedSet, into *selection, then func() error) error {
-	if err := c.needsBeside(s.members.data, perField*s.members.len()); err != nil {
-		return err
-	}
-	if err := c.needsParts(s, spread); err != nil {
+func (c *call) selectSpread(s collection, into *selection, then func() error) error {
+	if err := c.needsBeside(s.data, perField*s.len()); err != nil {
 		return err
 	}
 	below := map[string][]byte{} // The members of the first register that no part has.
-	for name, value := range s.members.all {
+	for name, value := range s.all {
 		below[string(name)] = value
 	}
 	size, limit := 0, c.server.config.Limits.Answer
@@ -99,58 +91,37 @@ func (c *call) selectSpread(s sortedSet, into *selection, then func() error) err
 			size += len(name)
 		}
 	}
-	inFlight := c.room.work
-	return c.now(spread, func(one *call, i int) func() error {
-		end := one.beginRead(partKey(s.spread, i))
-		return func() error {
-			cur, err := end()
-			if err != nil {
-				return err
-			}
-			before := size
-			for name, value := range openFields(cur.value.Data, nil).all {
-				delete(below, string(name))
-				add(name, value)
-			}
-			if size > limit {
-				return errAnswer(limit)
-			}
-			if size > before { // A member keeps the memory of its part.
-				inFlight += len(cur.value.Data)
-			}
-			return c.needs(inFlight + perField*len(into.kept))
+	err := c.readParts(s, partKeys(s.spread), func(_ int, part fields) error {
+		before, members := size, len(into.kept)
+		for name, value := range part.all {
+			delete(below, string(name))
+			add(name, value)
 		}
-	}, func() error {
-		for name, value := range below {
-			add([]byte(name), value)
+		if size > limit {
+			return errAnswer(limit)
 		}
-		return then()
+		more := perField * (len(into.kept) - members)
+		if size > before { // A member keeps the memory of its part.
+			more += len(part.data)
+		}
+		return c.needs(c.room.work + more)
 	})
+	if err != nil {
+		return err
+	}
+	for name, value := range below {
+		add([]byte(name), value)
+	}
+	return then()
 }
 
 func (c *call) zscore() error {
-	return c.readScores(c.args[1:], func(scores []float64) error {
-		return c.scoreOrNull(scores[0], !math.IsNaN(scores[0]))
-	})
+	return c.readScores(c.args[1:], func(scores []float64) error { return c.double(scores[0]) })
 }
 
 func (c *call) zmscore() error {
 	return c.readScores(c.args[1:], func(scores []float64) error {
-		c.array(len(scores))
-		for _, score := range scores {
-			_ = c.scoreOrNull(score, !math.IsNaN(score))
-		}
-		return nil
-	})
-}
-
-func (c *call) zcard() error {
-	return c.readSortedSet(func(s sortedSet) error {
-		if s.spread == 0 {
-			return c.integer(int64(s.members.len()))
-		}
-		all := &selection{}
-		return c.selectSpread(s, all, func() error { return c.integer(int64(all.count)) })
+		return arrayOf(c.client, scores, c.double)
 	})
 }
 
@@ -193,7 +164,7 @@ func (c *call) zrevRangeByScore() error { return c.zrangeOf(ranged{byScore: true
 func (c *call) zrangeOf(r ranged, all bool) error {
 	r.count = -1
 	for args := c.args[3:]; len(args) > 0; args = args[1:] {
-		switch option := strings.ToUpper(string(args[0])); {
+		switch option := upper(args[0]); {
 		case option == "WITHSCORES":
 			r.scores = true
 		case option == "LIMIT" && len(args) > 2:

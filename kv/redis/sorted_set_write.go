@@ -1,23 +1,11 @@
 package redis
 
-import (
-	"math"
-	"strings"
-)
+import "math"
 
-// addOptions are the options of ZADD.
-type addOptions struct{ nx, xx, gt, lt, ch, incr bool }
-
-// parseAdd returns the options, and the scores and members after them.
-func parseAdd(args [][]byte) (o addOptions, pairs [][]byte, err error) {
-	for ; len(args) > 0; args = args[1:] {
-		flag := map[string]*bool{
-			"NX": &o.nx, "XX": &o.xx, "GT": &o.gt, "LT": &o.lt, "CH": &o.ch, "INCR": &o.incr,
-		}[strings.ToUpper(string(args[0]))]
-		if flag == nil {
-			break
-		}
-		*flag = true
+// parseAdd returns the options of ZADD, and the scores and members after them.
+func parseAdd(args [][]byte) (o flags, pairs [][]byte, err error) {
+	for len(args) > 0 && o.set(args[0], "NX", "XX", "GT", "LT", "CH", "INCR") {
+		args = args[1:]
 	}
 	switch {
 	case len(args) == 0 || len(args)%2 != 0:
@@ -33,7 +21,7 @@ func parseAdd(args [][]byte) (o addOptions, pairs [][]byte, err error) {
 }
 
 // scoring returns what ZADD does with a member.
-func (o addOptions) scoring(given float64) scoring {
+func (o *flags) scoring(given float64) scoring {
 	return func(was float64, is bool) (editKind, float64, error) {
 		score := given
 		if o.incr && is {
@@ -51,24 +39,17 @@ func (o addOptions) scoring(given float64) scoring {
 	}
 }
 
-func (c *call) zadd() error {
+func (c *call) zadd() error { return c.addMembers(false) }
+
+// zincrBy is ZADD with INCR. As in Redis, an option in the place of the number is a syntax error.
+func (c *call) zincrBy() error { return c.addMembers(true) }
+
+func (c *call) addMembers(incr bool) error {
 	o, pairs, err := parseAdd(c.args[1:])
 	if err != nil {
 		return err
 	}
-	return c.addMembers(o, pairs)
-}
-
-// zincrBy is ZADD with INCR. As in Redis, an option in the place of the number is a syntax error.
-func (c *call) zincrBy() error {
-	_, pairs, err := parseAdd(c.args[1:])
-	if err != nil {
-		return err
-	}
-	return c.addMembers(addOptions{incr: true}, pairs)
-}
-
-func (c *call) addMembers(o addOptions, pairs [][]byte) error {
+	o.incr = o.incr || incr
 	members, scores := make([][]byte, len(pairs)/2), make([]float64, len(pairs)/2)
 	for i := range members {
 		var ok bool
@@ -80,7 +61,7 @@ func (c *call) addMembers(o addOptions, pairs [][]byte) error {
 	at := func(i int) scoring { return o.scoring(scores[i]) }
 	return c.rescore(members, at, func(all []rescored) error {
 		if o.incr {
-			return c.scoreOrNull(all[0].score, !math.IsNaN(all[0].score))
+			return c.double(all[0].score)
 		}
 		n := int64(0)
 		for _, r := range all {
@@ -111,19 +92,15 @@ func (c *call) zrem() error {
 	})
 }
 
-// double answers a number with a fraction.
+// double answers a number with a fraction, or null for NaN.
 func (c *client) double(f float64) error {
+	if math.IsNaN(f) {
+		return c.null()
+	}
 	text := appendDouble(nil, f)
 	if !c.resp3 {
 		return c.bulk(text)
 	}
 	c.out = append(append(append(c.out, ','), text...), "\r\n"...)
 	return nil
-}
-
-func (c *client) scoreOrNull(score float64, is bool) error {
-	if !is {
-		return c.null()
-	}
-	return c.double(score)
 }

@@ -2,7 +2,7 @@ package redis
 
 import "slices"
 
-// steps are the changes and reads of a transaction, in their order. They run within one change of the
+// steps are the changes and reads of a transaction or a run, in their order. They are one change of the
 // engine.
 type steps struct {
 	watched *watches
@@ -11,7 +11,6 @@ type steps struct {
 	all     []step
 	// reads says that an outcome depends on a value, and writes that a step is a change.
 	reads, writes bool
-	adding        *call    // The command whose steps are added next.
 	results       []result // Once the change has ended.
 }
 
@@ -19,7 +18,6 @@ type steps struct {
 type step struct {
 	places  []int
 	of      *call
-	reach   reach
 	copying bool // It goes through its value, even if it fails or changes nothing.
 	f       func([]current) ([]edit, any)
 	ahead   int // The bytes that it and the rest of its run append to its key.
@@ -27,7 +25,7 @@ type step struct {
 
 // appends returns the bytes that a step adds to the end of a string.
 func (s step) appends() int {
-	if s.reach != appends {
+	if s.of.command.reach != appends {
 		return 0
 	}
 	return len(s.of.args[1])
@@ -42,27 +40,26 @@ type result struct {
 
 // size returns the most bytes of values that the answer to a step can have.
 func (r result) size() int {
-	switch told := r.told.(type) {
-	case nil, current:
+	if _, shown := r.told.(current); shown || r.told == nil {
 		return len(r.before.value.Data)
-	case setResult:
-		return len(told.before.value.Data)
-	default:
-		return 0
 	}
+	return 0
 }
 
-// begin prepares the steps for add.
-func (s *steps) begin() {
-	s.places = map[string]int{}
-	if s.reads = s.watched != nil; s.reads {
-		for _, key := range s.watched.keys {
-			s.place(key)
+// addCalls lets some commands add their steps. Those without a key have none.
+func (s *steps) addCalls(calls []*call) {
+	for _, one := range calls {
+		if len(one.keys) > 0 || one.transaction != nil {
+			one.steps = s
+			one.err = one.command.run(one)
 		}
 	}
 }
 
 func (s *steps) place(key string) int {
+	if s.places == nil {
+		s.places = map[string]int{}
+	}
 	i, known := s.places[key]
 	if !known {
 		i = len(s.keys)
@@ -71,28 +68,41 @@ func (s *steps) place(key string) int {
 	return i
 }
 
-// add adds a step. The function end returns its result, and is called after the transaction has ended.
-func (s *steps) add(keys []string, blind bool, f func([]current) ([]edit, any)) (end func() result) {
+// add adds a step of a command, and returns the index of its result.
+func (s *steps) add(of *call, keys []string, f func([]current) ([]edit, any)) int {
 	places := make([]int, len(keys))
 	for i, key := range keys {
 		places[i] = s.place(key)
 	}
-	i := len(s.all)
-	copying, _ := s.adding.copying()
-	s.all = append(s.all, step{places, s.adding, s.adding.reach(), copying, f, 0})
-	s.reads, s.writes = s.reads || !blind, s.writes || f != nil
-	return func() result { return s.results[i] }
+	copying, _ := of.copying()
+	s.all = append(s.all, step{places, of, copying, f, 0})
+	s.reads, s.writes = s.reads || !of.blind, s.writes || f != nil
+	return len(s.all) - 1
 }
 
-// addOne is add for one key.
-func (s *steps) addOne(key string, blind bool, f func(current) (edit, any)) (end func() result) {
-	if f == nil {
-		return s.add([]string{key}, blind, nil)
+// commit begins the steps as one operation of the engine. Apply is steps.apply, or wraps it. Afterwards it
+// calls then, and tells it whether the steps have run.
+func (c *call) commit(s *steps, apply func([]current) ([]edit, any), then func(ran bool) error) error {
+	s.sumAppends()
+	end := func(told any) error {
+		if err, failed := told.(error); failed {
+			return err
+		}
+		s.results, _ = told.([]result)
+		return then(told != nil)
 	}
-	return s.add([]string{key}, blind, func(all []current) ([]edit, any) {
-		e, told := f(all[0])
-		return []edit{e}, told
-	})
+	switch {
+	case len(s.keys) == 0, s.watched.broken():
+		c.then = func() error { return then(len(s.keys) == 0) }
+		return nil
+	case !s.writes && c.server.transactor != nil:
+		return c.readAll(s.keys, func(all []current) error {
+			_, told := apply(all)
+			return end(told)
+		})
+	}
+	c.blind = !s.reads
+	return c.changeAll(s.keys, apply, end)
 }
 
 // sumAppends lets the first APPEND of a run make room for all, so that the run copies its string once. A step
@@ -102,7 +112,7 @@ func (s *steps) sumAppends() {
 	for i, step := range slices.Backward(s.all) {
 		for _, at := range step.places {
 			ahead[at] += step.appends()
-			if step.reach == wholeValue || step.f != nil && !step.copying {
+			if step.of.command.reach == wholeValue || step.f != nil && !step.copying {
 				ahead[at] = 0
 			}
 			s.all[i].ahead = ahead[at]
@@ -178,7 +188,7 @@ func (s step) run(drafts []draft, r *result, limits *Limits) (bytes int) {
 	size := r.size()
 	for i, e := range edits {
 		size += len(e.value.Data)
-		drafts[s.places[i]].take(e, s.reach, whole)
+		drafts[s.places[i]].take(e, s.of.command.reach, whole)
 	}
 	if s.copying {
 		size = max(size, len(r.before.value.Data))

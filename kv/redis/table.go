@@ -29,7 +29,7 @@ func table(more []Command, atomic bool) map[string]*command {
 			d.summary = strings.TrimSuffix(d.summary, ", each by itself")
 			d.summary = strings.TrimSuffix(d.summary, ", all of one key")
 		}
-		d.usage = &usage{}
+		d.usage, d.reach = &usage{}, reachOf(d.name)
 		for _, sub := range d.subs {
 			sub.usage = &usage{}
 		}
@@ -158,7 +158,7 @@ func stringCommands() []command {
 func hashCommands() []command {
 	return typed(kv.Hash,
 		key(writes("hset", -4, (*call).hset, "Set fields of a hash")),
-		key(writes("hmset", -4, (*call).hset, "Set fields of a hash")),
+		key(writes("hmset", -4, (*call).hmset, "Set fields of a hash")),
 		key(writes("hsetnx", 4, (*call).hsetNX, "Set a field of a hash if there is none")),
 		key(writes("hdel", -3, (*call).hdel, "Delete fields of a hash")),
 		key(writes("hincrby", 4, (*call).hincrBy, "Add an integer to a field of a hash")),
@@ -168,7 +168,7 @@ func hashCommands() []command {
 		key(reads("hgetall", 2, (*call).hgetAll, "Get all fields of a hash, with their values")),
 		key(reads("hkeys", 2, (*call).hkeys, "Get the names of all fields of a hash")),
 		key(reads("hvals", 2, (*call).hvals, "Get the values of all fields of a hash")),
-		key(reads("hlen", 2, (*call).hlen, "How many fields a hash has")),
+		key(reads("hlen", 2, (*call).cardinality, "How many fields a hash has")),
 		key(reads("hexists", 3, (*call).hexists, "Whether a hash has a field")),
 		key(reads("hstrlen", 3, (*call).hstrlen, "Bytes of a field of a hash")),
 		key(reads("hscan", -3, (*call).hscan, "Get the fields of a hash that match a pattern")),
@@ -182,7 +182,7 @@ func sortedSetCommands() []command {
 		key(writes("zrem", -3, (*call).zrem, "Delete members of a sorted set")),
 		key(reads("zscore", 3, (*call).zscore, "Get the score of a member")),
 		key(reads("zmscore", -3, (*call).zmscore, "Get the scores of members")),
-		key(reads("zcard", 2, (*call).zcard, "How many members a sorted set has")),
+		key(reads("zcard", 2, (*call).cardinality, "How many members a sorted set has")),
 		key(reads("zcount", 4, (*call).zcount, "How many members have a score within bounds")),
 		key(reads("zrange", -4, (*call).zrange, "Get members by index, by score or by name")),
 		key(reads("zrevrange", -4, (*call).zrevRange, "Get members by index, from the highest score on")),
@@ -282,7 +282,7 @@ func adminCommands() []command {
 		clientCommands(),
 		container("config", nil, "About settings",
 			local("get", -3, (*call).configGet, "Settings that match patterns")),
-		container("command", (*call).commandAll, "About commands",
+		container("command", (*call).commandInfo, "About commands",
 			local("count", 2, (*call).commandCount, "How many there are"),
 			local("docs", -2, (*call).commandDocs, "What they do"),
 			local("info", -2, (*call).commandInfo, "Their arguments"),
@@ -319,9 +319,5 @@ func (c *call) help(d *command) error {
 		_, short, _ := strings.Cut(sub.name, "|")
 		lines = append(lines, strings.ToUpper(short), "    "+sub.summary+".")
 	}
-	c.array(len(lines))
-	for _, line := range lines {
-		_ = c.status(line)
-	}
-	return nil
+	return arrayOf(c.client, lines, c.status)
 }

@@ -16,16 +16,13 @@ type tracking struct {
 }
 
 func (c *call) clientTracking() error {
-	var next tracking
-	switch strings.ToUpper(string(c.args[0])) {
-	case "ON":
-		next.on = true
-	case "OFF":
-	default:
-		return errSyntax
+	on, err := either(c.args[0], "ON", "OFF")
+	if err != nil {
+		return err
 	}
+	next := tracking{on: on}
 	for _, arg := range c.args[1:] {
-		switch option := strings.ToUpper(string(arg)); option {
+		switch option := upper(arg); option {
 		case "NOLOOP":
 		case "OPTIN", "OPTOUT":
 			if next.opt != "" && next.opt != option {
@@ -52,12 +49,12 @@ func (c *call) clientCaching() error {
 	if c.tracking.opt == "" {
 		return errCaching
 	}
-	switch option := strings.ToUpper(string(c.args[0])); {
-	case option != "YES" && option != "NO":
-		return errSyntax
-	case option == "YES" && c.tracking.opt != "OPTIN":
+	switch yes, err := either(c.args[0], "YES", "NO"); {
+	case err != nil:
+		return err
+	case yes && c.tracking.opt != "OPTIN":
 		return errCachingYes
-	case option == "NO" && c.tracking.opt != "OPTOUT":
+	case !yes && c.tracking.opt != "OPTOUT":
 		return errCachingNo
 	}
 	c.tracking.caching = true
@@ -66,9 +63,8 @@ func (c *call) clientCaching() error {
 
 func (c *call) clientTrackingInfo() error {
 	flags := []string{"off"}
-	redirect := int64(-1)
 	if c.tracking.on {
-		flags, redirect = []string{"on"}, 0
+		flags = []string{"on"}
 	}
 	if c.tracking.opt != "" {
 		flags = append(flags, strings.ToLower(c.tracking.opt))
@@ -82,10 +78,9 @@ func (c *call) clientTrackingInfo() error {
 	c.unordered(len(flags))
 	_ = c.strings(flags)
 	_ = c.text("redirect")
-	_ = c.integer(redirect)
+	_ = c.clientGetRedir()
 	_ = c.text("prefixes")
-	c.array(0)
-	return nil
+	return c.texts()
 }
 
 func (c *call) clientGetRedir() error {
@@ -137,7 +132,7 @@ func (m *mute) next() bool {
 }
 
 func (c *call) clientReply() error {
-	switch strings.ToUpper(string(c.args[0])) {
+	switch upper(c.args[0]) {
 	case "ON":
 		c.mute = mute{}
 		return c.ok()

@@ -76,21 +76,18 @@ func (c *call) watch() error {
 	slices.Sort(keys)
 	keys = slices.Compact(keys)
 	observers := c.observe(keys) // Before the read, so that no change falls between the two.
-	if c.server.transactor != nil {
-		return c.readAll(keys, func(all []current) error { return c.addWatches(keys, all, observers) })
-	}
-	if len(keys) > 1 {
+	oneKey := c.server.transactor == nil
+	if oneKey && len(keys) > 1 {
 		return errCrossSlot
 	}
-	c.key = keys[0]
-	return c.read(func(cur current) error {
+	return c.readAll(keys, func(all []current) error {
 		switch {
-		case spreadOf(cur.value) != 0:
+		case oneKey && spreadOf(all[0].value) != 0:
 			return errSpread
-		case c.watched != nil && c.watched.keys[0] != c.key:
+		case oneKey && c.watched != nil && c.watched.keys[0] != keys[0]:
 			return errCrossSlot
 		}
-		return c.addWatches(keys, []current{cur}, observers)
+		return c.addWatches(keys, all, observers)
 	})
 }
 
