@@ -22,7 +22,9 @@ const (
 
 // Sometimes lists the marks that runs of a part of a variant must make. It holds for runs with all kinds of
 // fault and at least three processes: a thousand of them make each mark with near certainty.
-func Sometimes(v seasons.Variant, part Part) []Mark { return planFor(v).demands(part, 0).marks.list() }
+func Sometimes(v seasons.Variant, part Part) []Mark {
+	return demanded[Mark](planFor(v).demands(part, 0))
+}
 
 // SometimesInEdits is Sometimes for the marks of edits. It is empty if the runs have none.
 func SometimesInEdits(c Config, part Part) (marks []EditMark) {
@@ -33,23 +35,23 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	if c.Edits == 0 || p.fixed != "" {
 		return nil
 	}
-	return p.demands(part, c.Liars).edits.list()
+	return demanded[EditMark](p.demands(part, c.Liars))
 }
 
 // SometimesInMachines is Sometimes for the marks of machines.
 func SometimesInMachines(v seasons.Variant) []MachineMark {
-	return planFor(v).demands(OfMachine, 0).machine.list()
+	return demanded[MachineMark](planFor(v).demands(OfMachine, 0))
 }
 
 // SometimesWithLiars is Sometimes for the marks of the Byzantine variants. It is empty for other variants. It
 // holds for runs with all kinds of lie.
 func SometimesWithLiars(c Config, part Part) (marks []LieMark) {
-	return planFor(c.Variant).demands(part, c.Liars).lies.list()
+	return demanded[LieMark](planFor(c.Variant).demands(part, c.Liars))
 }
 
 // SometimesInMemory is Sometimes for the marks of one-sided memory. It is empty for variants without it.
 func SometimesInMemory(v seasons.Variant, part Part) []MemoryMark {
-	return planFor(v).demands(part, 0).memory.list()
+	return demanded[MemoryMark](planFor(v).demands(part, 0))
 }
 
 // demands are the marks that the runs of one part must make.
@@ -57,56 +59,34 @@ type demands struct {
 	part  Part
 	liars int
 
-	marks    demanded[Mark]
-	edits    demanded[EditMark]
-	machine  demanded[MachineMark]
-	lies     demanded[LieMark]
-	memory   demanded[MemoryMark]
-	failover demanded[FailoverMark]
+	// A mark is demanded if some choice of the plan needs it, and none waives it. So the order of the choices
+	// does not matter. The lists have marks of all enumerations.
+	needed, waived []fmt.Stringer
 }
 
-// demanded is the marks of one enumeration that some choice of the plan needs, and that none waives. So the
-// order of the choices does not matter.
-type demanded[M ~uint8] struct{ needed, waived [marks]bool }
-
-func (d *demanded[M]) need(some ...M) {
-	for _, mark := range some {
-		d.needed[mark] = true
-	}
-}
+func (d *demands) need(some ...fmt.Stringer) { d.needed = append(d.needed, some...) }
 
 // waive is for marks that a season rules out, or makes rare.
-func (d *demanded[M]) waive(some ...M) {
-	for _, mark := range some {
-		d.waived[mark] = true
-	}
-}
+func (d *demands) waive(some ...fmt.Stringer) { d.waived = append(d.waived, some...) }
 
-func (d *demanded[M]) waiveNamed(names []string) {
-	for _, mark := range d.list() {
-		if slices.Contains(names, fmt.Sprint(mark)) {
+// waiveNamed waives the needed marks that have one of the names.
+func (d *demands) waiveNamed(names []string) {
+	for _, mark := range d.needed {
+		if slices.Contains(names, mark.String()) {
 			d.waive(mark)
 		}
 	}
 }
 
-func (d *demanded[M]) list() (all []M) {
-	for mark, needed := range d.needed {
-		if needed && !d.waived[mark] {
-			all = append(all, M(mark))
+// demanded lists the demanded marks of one enumeration, in its order.
+func demanded[M ~uint8](d *demands) (all []M) {
+	for _, needed := range d.needed {
+		if mark, is := needed.(M); is && !slices.Contains(d.waived, needed) {
+			all = append(all, mark)
 		}
 	}
-	return all
-}
-
-// waiveNamed waives the needed marks of all enumerations that have one of the names.
-func (d *demands) waiveNamed(names []string) {
-	d.marks.waiveNamed(names)
-	d.edits.waiveNamed(names)
-	d.machine.waiveNamed(names)
-	d.lies.waiveNamed(names)
-	d.memory.waiveNamed(names)
-	d.failover.waiveNamed(names)
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // ofRegisters reports whether the runs are those of the registers, or of consensus or the broadcast on them.
@@ -122,15 +102,15 @@ func plainDemands(p *plan, part Part, liars int) *demands {
 	}
 	switch part {
 	case OfRegister:
-		d.marks.need(ReadFound, ReadAborted, WriteAborted)
+		d.need(ReadFound, ReadAborted, WriteAborted)
 	case OfConsensus:
 		d.consensus(p)
 	case OfBroadcast:
-		d.marks.need(ReadFound, ReadAborted, WriteAborted)
+		d.need(ReadFound, ReadAborted, WriteAborted)
 		d.consensus(p)
 		d.broadcast(p)
 	case OfCASPaxos:
-		d.marks.need(Resent, Stale, Restarted, Blackout, CrashedWriting, PutLost, PutKept, EarlierEpoch,
+		d.need(Resent, Stale, Restarted, Blackout, CrashedWriting, PutLost, PutKept, EarlierEpoch,
 			ProposersChanged, GatewayChanged, ChangeCutOff, AddedCollects, CopyAsksToBury, TombstoneKept)
 	case OfMachine:
 		d.machines(p)
@@ -142,74 +122,73 @@ func plainDemands(p *plan, part Part, liars int) *demands {
 
 // registers needs the marks of copies, of recovery and of storage.
 func (d *demands) registers(p *plan) {
-	d.marks.need(ReadRefused, WriteRefused)
+	d.need(ReadRefused, WriteRefused)
 	if p.recovers {
-		d.marks.need(Restarted)
+		d.need(Restarted)
 	}
 	if p.recovers && p.crashes == nil {
-		d.marks.need(Blackout)
+		d.need(Blackout)
 	}
 	if p.stable {
-		d.marks.need(CopiesRetrieved, CrashedWriting, PutLost, PutKept)
+		d.need(CopiesRetrieved, CrashedWriting, PutLost, PutKept)
 	} else if p.recovers {
-		d.marks.need(AttemptAgain)
+		d.need(AttemptAgain)
 	}
 }
 
 func (d *demands) consensus(p *plan) {
-	if d.marks.need(ProposeAborted); p.permission {
-		d.marks.need(FastCommitted, FastAborted)
+	if d.need(ProposeAborted); p.permission {
+		d.need(FastCommitted, FastAborted)
 	}
 }
 
 func (d *demands) broadcast(p *plan) {
-	d.marks.need(NoOpDecided, DecisionReference, Forwarded, PushedBack, Pulled, Updated, PassedOver,
+	d.need(NoOpDecided, DecisionReference, Forwarded, PushedBack, Pulled, Updated, PassedOver,
 		ClientExpired, PoolFull, RunWhole, RunInParts, Resent, LeaderChanged, Leaderless, SplitLeadership)
 	if p.recovers {
-		d.marks.need(Stale, SomeGone)
+		d.need(Stale, SomeGone)
 	}
 	if p.stable {
-		d.marks.need(HistoryRetrieved, Checkpointed, StalledLeading)
+		d.need(HistoryRetrieved, Checkpointed, StalledLeading)
 	}
 	if p.stable || !p.recovers {
-		d.marks.need(Truncated)
+		d.need(Truncated)
 	}
 }
 
 func (d *demands) machines(p *plan) {
-	d.marks.need(Truncated)
-	d.machine.need(ImageWritten, CommandRepeated, ResultDropped, SessionEvicted, ReadWaited)
+	d.need(Truncated, ImageWritten, CommandRepeated, ResultDropped, SessionEvicted, ReadWaited)
 	if p.stable {
-		d.machine.need(StartedOnImage, StartedOnMark)
+		d.need(StartedOnImage, StartedOnMark)
 	}
 	replicas := len(p.roles.KeepersOf(quorum.Processes(p.roles.Processes(3))))
 	if replicas > 1 {
-		d.machine.need(ImageFetched, FetchFailed, ImageInstalled, ImageRestored,
+		d.need(ImageFetched, FetchFailed, ImageInstalled, ImageRestored,
 			CommandSkipped, CommandUnknown)
 	}
 	if replicas > 1 && p.stable {
-		d.machine.need(BeginLost, StartedHalfRestored, ImageDamaged, StateEmptied)
+		d.need(BeginLost, StartedHalfRestored, ImageDamaged, StateEmptied)
 	}
 	if replicas > 2 {
-		d.machine.need(ReplicaStopped)
+		d.need(ReplicaStopped)
 	}
 }
 
 func (d *demands) reconfigurations(p *plan) {
 	for mark := range newcomerVotes { // The later ones need Config.Joins.
-		d.edits.need(mark)
+		d.need(mark)
 	}
 	if !p.stable || d.part == OfMachine {
-		d.edits.waive(StartedTableless)
+		d.waive(StartedTableless)
 	}
 	if !p.stable && p.recovers || d.part == OfMachine { // No history is truncated.
-		d.edits.waive(BaseTaken)
+		d.waive(BaseTaken)
 	}
 	if !p.stable || p.ownParts || d.part == OfMachine { // It is too rare there.
-		d.edits.waive(AmongStrangers)
+		d.waive(AmongStrangers)
 	}
 	if p.oddQuorums {
-		d.edits.waive(MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
+		d.waive(MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
 			ToldRemoved, AmongStrangers, StartedTableless)
 	}
 }

@@ -41,7 +41,7 @@ func SometimesInFailover(c Config, part Part) []FailoverMark {
 	if !c.FailsOver(1) {
 		return nil
 	}
-	return planFor(c.Variant).demands(part, c.Liars).failover.list()
+	return demanded[FailoverMark](planFor(c.Variant).demands(part, c.Liars))
 }
 
 // failovers needs the marks of failover. A pardon is rare: an edit must prefer a deposed process.
@@ -49,12 +49,12 @@ func (d *demands) failovers(p *plan) {
 	if d.part != OfBroadcast {
 		return
 	}
-	d.failover.need(LeaderResigned, HintObeyed, HintFalse, LeaderDeposed)
+	d.need(LeaderResigned, HintObeyed, HintFalse, LeaderDeposed)
 	if p.undeposed {
-		d.failover.waive(LeaderDeposed)
+		d.waive(LeaderDeposed)
 	}
 	if leases(p.parts) {
-		d.failover.need(LeaseReleased)
+		d.need(LeaseReleased)
 	}
 }
 

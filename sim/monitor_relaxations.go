@@ -36,13 +36,13 @@ func (r relaxed) copies(processes int) int {
 
 func (r relaxed) demand(d *demands) {
 	if r.reads && d.part == OfConsensus { // It is rare: something else must reject a late round first.
-		d.marks.waive(ReadRefused)
+		d.waive(ReadRefused)
 	}
 	if r.roundless {
-		d.marks.waive(ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted, ProposeAborted,
+		d.waive(ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted, ProposeAborted,
 			CopiesRetrieved, DecisionReference, NoOpDecided, PushedBack)
 	}
 	if r.leader {
-		d.marks.waive(Forwarded, LeaderChanged, Leaderless, SplitLeadership, StalledLeading)
+		d.waive(Forwarded, LeaderChanged, Leaderless, SplitLeadership, StalledLeading)
 	}
 }

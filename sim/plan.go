@@ -154,7 +154,9 @@ func (p *plan) demands(part Part, liars int) *demands {
 	for _, choice := range []demanding{p.trust, p.medium, p.membership, p.relaxed} {
 		choice.demand(d)
 	}
-	d.marks.waive(p.rare...)
+	for _, mark := range p.rare {
+		d.waive(mark)
+	}
 	d.waiveNamed(p.rareNames)
 	return d
 }

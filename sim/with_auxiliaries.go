@@ -27,7 +27,7 @@ func (auxiliaries) counts(c tob.Configuration, p process.ID) bool {
 }
 
 // demand waives marks that are rare, because half of the spares are auxiliaries.
-func (auxiliaries) demand(d *demands) { d.edits.waive(StartedTableless, AllMoved, RetiredNamed) }
+func (auxiliaries) demand(d *demands) { d.waive(StartedTableless, AllMoved, RetiredNamed) }
 
 // tolerates holds for all members that demotions may leave.
 func (auxiliaries) tolerates(_ *tolerance, c tob.Configuration, o outage) bool {

@@ -36,18 +36,18 @@ func (sharedDisks) check(variant string, s Schedule) error {
 }
 
 func (m sharedDisks) demand(d *demands) {
-	d.edits.waive(AmongStrangers) // It is too rare.
-	if d.ofRegisters() {          // No process holds copies.
-		d.marks.need(OthersFound)
-		d.marks.waive(ReadRefused, WriteRefused, AttemptAgain,
+	d.waive(AmongStrangers) // It is too rare.
+	if d.ofRegisters() {    // No process holds copies.
+		d.need(OthersFound)
+		d.waive(ReadRefused, WriteRefused, AttemptAgain,
 			CopiesRetrieved, CrashedWriting, PutLost, PutKept)
 	}
 	if d.part == OfBroadcast {
-		d.marks.need(DecisionValue, DiskGone)
-		d.marks.waive(DecisionReference, StalledLeading)
+		d.need(DecisionValue, DiskGone)
+		d.waive(DecisionReference, StalledLeading)
 	}
 	if !m.majorityLeads { // A process that hears nobody elects itself.
-		d.marks.waive(Leaderless)
+		d.waive(Leaderless)
 	}
 }
 

@@ -38,7 +38,7 @@ type sharedMemory struct{ sharedDisks }
 
 func (m sharedMemory) demand(d *demands) {
 	m.sharedDisks.demand(d)
-	if d.marks.waive(OthersFound); d.ofRegisters() {
-		d.memory.need(TornRead, StoreLate, StoreRefused)
+	if d.waive(OthersFound); d.ofRegisters() {
+		d.need(TornRead, StoreLate, StoreRefused)
 	}
 }

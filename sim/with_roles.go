@@ -15,12 +15,12 @@ type separateRoles struct {
 func (m separateRoles) demand(d *demands) {
 	r := m.roles
 	if len(r.Proposers) == 1 { // The leader has no rival, and must not fail.
-		d.marks.waive(WriteAborted, SplitLeadership, StalledLeading)
+		d.waive(WriteAborted, SplitLeadership, StalledLeading)
 	}
 	if !slices.ContainsFunc(r.Acceptors, r.Keeps) { // Decisions go to processes without copies.
-		d.marks.waive(DecisionReference)
+		d.waive(DecisionReference)
 	}
 	if r.Processes(3) > 3 {
-		d.marks.waive(Blackout)
+		d.waive(Blackout)
 	}
 }

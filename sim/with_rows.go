@@ -26,7 +26,7 @@ func (m sharedRows) check(variant string, s Schedule) error {
 
 // demand waives the marks of registers and of decisions. The log of a table has no holes either.
 func (sharedRows) demand(d *demands) {
-	d.marks.waive(CopiesRetrieved, ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted,
+	d.waive(CopiesRetrieved, ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted,
 		ProposeAborted, DecisionReference, NoOpDecided, PassedOver)
 }
 
