@@ -47,7 +47,7 @@ func OpenAuthority(cert, key string) (*Authority, error) {
 	if cert == "" {
 		return nil, missing("cert")
 	}
-	w, err := Files{Cert: cert, Key: key}.watch(nil, nil)
+	w, err := watchFiles(Files{Cert: cert, Key: key}, nil, nil)
 	if err != nil {
 		return nil, err
 	}

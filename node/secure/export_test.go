@@ -16,7 +16,7 @@ func Unchecked(t *testing.T, f Files, cluster string, self process.ID) link.Netw
 	t.Helper()
 	pair, err := tls.LoadX509KeyPair(f.Cert, f.Key)
 	require.NoError(t, err)
-	w, err := Files{CA: f.CA}.watch(nil, func(c *credentials) error {
+	w, err := watchFiles(Files{CA: f.CA}, nil, func(c *credentials) error {
 		c.own, c.chain = pair, []*x509.Certificate{pair.Leaf}
 		return nil
 	})

@@ -92,8 +92,11 @@ type credentials struct {
 	byzantine bool                // A certificate must be good for a single process.
 }
 
-// watch reads the files, and keeps them current. Fit may be nil; it rejects credentials for their purpose.
-func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*watched[*credentials], error) {
+// watchFiles reads the files, and keeps them current. Fit may be nil. It rejects unsuitable credentials.
+// As a method of Files, it would make each importer of package node compile the type watched again.
+func watchFiles(
+	f Files, log logrus.FieldLogger, fit func(*credentials) error,
+) (*watched[*credentials], error) {
 	switch {
 	case f.Secret != "":
 		return nil, file{"secret", f.Secret}.wrong("is only for the links", "cert, key or ca")

@@ -36,7 +36,7 @@ func (f Files) Processes(cluster string) (all []process.ID, err error) {
 	if f.Cert == "" {
 		return nil, missing("cert")
 	}
-	_, err = f.watch(nil, func(c *credentials) error {
+	_, err = watchFiles(f, nil, func(c *credentials) error {
 		for _, u := range c.chain[0].URIs {
 			number, _ := strconv.ParseUint(strings.TrimPrefix(u.Host, "p"), 10, 16) // Or 0.
 			if p := process.ID(number); p != 0 && names(c.chain[0], cluster, p) {

@@ -19,7 +19,7 @@ import (
 // other three files are required. The certificate must have the ProcessName, and the CA must have signed it
 // for servers and clients.
 func (f Files) CheckProcess(cluster string, self process.ID) error {
-	_, err := f.watchProcess(identity{cluster: cluster, self: self}, nil)
+	_, err := watchProcess(f, identity{cluster: cluster, self: self}, nil)
 	return err
 }
 
@@ -30,17 +30,17 @@ type identity struct {
 	byzantine bool // See WaryNetwork.
 }
 
-func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
+func watchProcess(f Files, of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
 	switch {
 	case f.Secret != "":
-		return f.watchSecret(of, log)
+		return watchSecret(f, of, log)
 	case f.Cert == "":
 		return nil, missing("cert")
 	case f.CA == "":
 		return nil, missing("ca")
 	}
 	cert := file{"cert", f.Cert}
-	return f.watch(log, func(c *credentials) error {
+	return watchFiles(f, log, func(c *credentials) error {
 		if !names(c.chain[0], of.cluster, of.self) {
 			return cert.wrong("names "+named(c.chain[0]), fmt.Sprintf(
 				"the subject alternative name URI:%v: use this process's certificate",
@@ -81,7 +81,7 @@ func Network(
 func newNetwork(inner link.Network, files Files, of identity, log logrus.FieldLogger) *network {
 	return &network{
 		inner: inner, cluster: of.cluster, self: of.self,
-		open: sync.OnceValues(func() (*watched[*credentials], error) { return files.watchProcess(of, log) }),
+		open: sync.OnceValues(func() (*watched[*credentials], error) { return watchProcess(files, of, log) }),
 	}
 }
 

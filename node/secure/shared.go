@@ -22,7 +22,7 @@ func NewSecret() ([]byte, error) {
 
 // watchSecret issues the certificate of a process in memory, and again when the file changes. The first CA of
 // the file signs it, and all are trusted.
-func (f Files) watchSecret(of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
+func watchSecret(f Files, of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
 	secret := file{"secret", f.Secret}
 	switch {
 	case f != Files{Secret: f.Secret}:

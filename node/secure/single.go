@@ -22,7 +22,7 @@ func WaryNetwork(
 // CheckWaryProcess is CheckProcess for the Byzantine processes of WaryNetwork. The certificate must name no
 // other process, and must not be a CA. No CA above it may name a process.
 func (f Files) CheckWaryProcess(cluster string, self process.ID) error {
-	_, err := f.watchProcess(identity{cluster, self, true}, nil)
+	_, err := watchProcess(f, identity{cluster, self, true}, nil)
 	return err
 }
 

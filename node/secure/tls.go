@@ -23,7 +23,7 @@ func (f Files) WatchedServer(log logrus.FieldLogger) (*tls.Config, *Watch, error
 	if f.Cert == "" {
 		return nil, nil, missing("cert")
 	}
-	w, err := f.watch(log, nil)
+	w, err := watchFiles(f, log, nil)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -45,7 +45,7 @@ func (f Files) WatchedServer(log logrus.FieldLogger) (*tls.Config, *Watch, error
 // server's certificate must name the host. Without CA, the system's CAs are trusted. Cert and Key are for
 // servers that ask for a certificate. Log and error are those of Server.
 func (f Files) Client(host string, log logrus.FieldLogger) (*tls.Config, error) {
-	w, err := f.watch(log, nil)
+	w, err := watchFiles(f, log, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func (f Files) Client(host string, log logrus.FieldLogger) (*tls.Config, error) 
 func (f Files) Dialer(
 	log logrus.FieldLogger,
 ) (func(ctx context.Context, network, address string) (net.Conn, error), error) {
-	w, err := f.watch(log, nil)
+	w, err := watchFiles(f, log, nil)
 	if err != nil {
 		return nil, err
 	}
