@@ -68,13 +68,16 @@ type noter struct {
 	byteSum
 	use    *byteUse
 	copied int
-	shares bool // Some slice is not copied.
+	shares bool   // Some slice is not copied.
+	repay  func() // It gives back what the image has taken from the pool. Only one call counts.
 }
 
 func newNoter(m reflect.Type) *noter {
 	stored, _ := byteUses.LoadOrStore(m, &byteUse{})
 	use, _ := stored.(*byteUse)
-	return &noter{seed: maphash.MakeSeed(), use: use}
+	n := &noter{seed: maphash.MakeSeed(), use: use}
+	n.repay = sync.OnceFunc(func() { use.lent.Add(-borrowed(n.copied)) })
+	return n
 }
 
 // borrowed returns how much an image takes from the pool to copy some bytes.
@@ -89,11 +92,6 @@ func (n *noter) reserve(size int) bool {
 	n.use.lent.Add(more)
 	n.copied += size
 	return true
-}
-
-// loan returns a function that gives back what the image has taken from the pool. Only one call counts.
-func (n *noter) loan() func() {
-	return sync.OnceFunc(func() { n.use.lent.Add(-borrowed(n.copied)) })
 }
 
 // note is the plan of a slice of bytes.
@@ -122,12 +120,6 @@ type taker struct {
 
 func newTaker(w *bufio.Writer, seed maphash.Seed, direct bool) *taker {
 	return &taker{Writer: w, seed: seed, direct: direct, large: map[extent]bool{}}
-}
-
-// next forgets the slices of the last value.
-func (t *taker) next() {
-	t.scratch = t.scratch[:0]
-	clear(t.large)
 }
 
 // take is the plan of a slice of bytes.

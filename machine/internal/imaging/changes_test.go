@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"container/list"
 	"io"
+	"log/slog"
 	"math/big"
 	"net"
 	"net/netip"
 	"net/url"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -15,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/machine/internal/imaging"
 )
@@ -173,6 +176,16 @@ func blocksTheWayBack[V any](t *testing.T, v V) {
 	assert.ErrorContains(t, err, says, "%v", v)
 }
 
+// phase writes its zero as a name.
+type phase int
+
+func (p phase) MarshalText() ([]byte, error) { return []byte([]string{"unset", "set"}[p]), nil }
+
+func (p *phase) UnmarshalText(b []byte) error {
+	*p = phase(slices.Index([]string{"unset", "set"}, string(b)))
+	return nil
+}
+
 func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	type address struct {
 		Street string `msgpack:"street"`
@@ -194,25 +207,76 @@ func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	blocksTheWayBack(t, map[int]bool{0: false})
 	blocksTheWayBack(t, map[string]struct{}{"Admin": {}})
 	blocksTheWayBack(t, in[map[string]int]{map[string]int{"a": 0, "b": 1}})
+	blocksTheWayBack(t, slog.LevelWarn)
+	blocksTheWayBack(t, netip.MustParsePrefix("10.0.0.0/8"))
+	blocksTheWayBack(t, [1]int{1})
+	blocksTheWayBack(t, celsius(1))
+	blocksTheWayBack(t, phase(1))
+	blocksTheWayBack(t, new(0))
+	blocksTheWayBack(t, &limits{})
+	blocksTheWayBack[any](t, false)
+	blocksTheWayBack(t, []bool{false, false})
+	blocksTheWayBack(t, []byte{0})
+	blocksTheWayBack(t, map[string]int{"a": 0})
 	_, err := changed[struct{ Name, Renamed any }](t, added[map[string]int]{"a", map[string]int{"ann": 0}})
 	assert.ErrorContains(t, err, "which this build lacks", "a renamed map keeps its keys")
 	opensAs(t, added[in[map[int]int]]{"a", in[map[int]int]{map[int]int{}}}, named{"a"})
 }
 
-func TestAFieldWithTwoFormsOfZeroHasAValue(t *testing.T) {
-	refuses := func(_ any, err error) {
-		t.Helper()
-		assert.ErrorContains(t, err, "values of imaging_test.named.Added, which this build lacks")
-	}
+func TestAFieldWithEmptyMapsOrLocksHoldsNothing(t *testing.T) {
 	type counts = map[string]int
-	refuses(changed[named](t, added[*int]{}, added[*int]{"a", new(0)}))
-	refuses(changed[named](t, added[*limits]{"a", &limits{}}, added[*limits]{}))
-	refuses(changed[named](t, added[counts]{"a", counts{"ann": 0}}, added[counts]{"a", counts{"bob": 0}}))
-	refuses(changed[named](t, added[[]bool]{}, added[[]bool]{"a", []bool{false, false}}))
-	_, err := changed[named](t, added[counts]{}, added[counts]{"a", counts{}})
-	assert.NoError(t, err, "an empty map is as good as none")
-	_, err = changed[named](t, added[in[[]int]]{}, added[in[[]int]]{"a", in[[]int]{[]int{}}})
-	assert.NoError(t, err)
+	type guarded struct {
+		Mu    sync.Mutex
+		Count int
+	}
+	opens := func(_ any, err error) {
+		t.Helper()
+		assert.NoError(t, err)
+	}
+	opens(changed[named](t, added[counts]{}, added[counts]{"a", counts{}}))
+	opens(changed[named](t, added[in[counts]]{}, added[in[counts]]{"a", in[counts]{counts{}}}))
+	opens(changed[named](t, added[added[*sync.Mutex]]{"a", added[*sync.Mutex]{"", &sync.Mutex{}}}))
+	opens(changed[[]named](t, make([]added[guarded], 2)))
+	opens(changed[in[named]](t, in[added[slog.Level]]{}))
+	_, err := changed[[]named](t, []added[guarded]{{}, {Added: guarded{Count: 1}}})
+	assert.ErrorContains(t, err, "named.Added, which this build lacks")
+}
+
+func TestFieldsOfOneNameHaveTheirOwnContents(t *testing.T) {
+	type both struct {
+		Unused added[slog.Level]
+		Used   added[*int]
+	}
+	type back[Unused, Used any] struct {
+		Unused Unused
+		Used   Used
+	}
+	stored := both{Used: added[*int]{"a", new(0)}}
+	opensAs(t, stored, back[named, added[*int]]{Used: stored.Used})
+	_, err := readAs[back[added[slog.Level], named]](t, stored)
+	assert.ErrorContains(t, err, "named.Added, which this build lacks")
+}
+
+// Commit c6768a04 writes a map of one such value as the library does, without an outline.
+func TestAnImageWithoutAnOutlineIsJudgedByItsBytes(t *testing.T) {
+	restore := func(v any) error {
+		var image bytes.Buffer
+		require.NoError(t, msgpack.NewEncoder(&image).EncodeMulti(0, 1, 1, 1, added[any]{"a", v}))
+		return imaging.RestoreMap(map[int]named{}, &image)
+	}
+	for _, zero := range []any{nil, 0, "", limits{}, [2]int{}, time.Time{}, new(big.Int), uuid.UUID{}} {
+		assert.NoError(t, restore(zero), "%#v", zero)
+	}
+	for _, v := range []any{1, "0", limits{Old: 1}, []int{0}, big.NewInt(10), map[string]struct{}{"a": {}}} {
+		assert.ErrorContains(t, restore(v), "named.Added, which this build lacks", "%#v", v)
+	}
+}
+
+// A Byzantine variant compares the bytes of a replica that has restored a state with those of the others.
+func TestEqualValuesHaveEqualOutlines(t *testing.T) {
+	var spent added[big.Int]
+	spent.Added.Sub(spent.Added.SetInt64(1), big.NewInt(1))
+	assert.Equal(t, written(t, imaging.OfStruct(&added[big.Int]{})), written(t, imaging.OfStruct(&spent)))
 }
 
 // A generator or another module may remove a field from a struct that the program cannot change.
@@ -254,14 +318,31 @@ func TestAnAddedEmbeddedPointerHasTheValueOfANewMachine(t *testing.T) {
 	assert.Equal(t, grown{V: 7}, g, "the writer had the pointer, and it was nil")
 }
 
-// No restore can refuse one of these images, because it must open the other.
-func TestSomeTypesHaveTheSameImage(t *testing.T) {
-	same := func(a, b any) {
-		t.Helper()
-		assert.Equal(t, written(t, imaging.OfStruct(a)), written(t, imaging.OfStruct(b)))
+// Addr stands for netip.Addr in another package.
+type Addr struct{ netip.Addr }
+
+func TestBytesKeepTheirMeaningOrAreRefused(t *testing.T) {
+	refuses := func(says string) func(any, error) {
+		return func(_ any, err error) {
+			t.Helper()
+			assert.ErrorContains(t, err, says)
+		}
 	}
-	same(&in[net.IP]{net.ParseIP("::12")}, &in[netip.Addr]{netip.MustParseAddr("58.58.49.50")})
-	same(&in[*big.Int]{big.NewInt(123456)}, &in[netip.AddrPort]{netip.MustParseAddrPort("49.50.51.52:13877")})
+	ip, host := net.ParseIP("::12"), netip.MustParseAddr("58.58.49.50") // These have the same bytes.
+	refuses("].V is stored as text, which a netip.Addr may")(readAs[in[netip.Addr]](t, in[net.IP]{ip}))
+	refuses("is stored as the type Addr, which a net.IP may")(readAs[in[net.IP]](t, in[netip.Addr]{host}))
+	refuses("as the type AddrPort")(changed[string](t, netip.AddrPort{}))
+	refuses("as the type Prefix")(changed[[]*netip.Addr](t, []netip.Prefix{netip.MustParsePrefix("::/0")}))
+	refuses("as the type Addr")(changed[map[string]int](t, map[netip.Addr]int{host: 1}))
+	refuses("as the type Addr")(changed[any](t, host))
+	refuses("as text")(changed[[]byte](t, ip))
+	refuses("as bytes")(changed[netip.AddrPort](t, []byte("ab")))
+	refuses("as text")(readAs[in[map[int]netip.Addr]](t, in[map[int]net.IP]{map[int]net.IP{1: ip}}))
+
+	opensAs(t, in[net.IP]{ip}, in[string]{"::12"})
+	opensAs(t, in[[]byte]{[]byte("a")}, in[string]{"a"})
+	opensAs(t, in[netip.Addr]{host}, in[*Addr]{&Addr{host}})
+	opensAs(t, in[[]net.IP]{}, in[[]netip.Addr]{})
 }
 
 func TestAStringBecomesItsOwnValueOrIsRefused(t *testing.T) {

@@ -11,8 +11,7 @@ import (
 // know of them. It runs while commands go on, and changes no value. The copy has no cycles.
 type checker struct {
 	planner
-	layouts  layouts
-	optional []*use
+	contents map[reflect.Type][]content // For each struct, those of its stored fields.
 	suspects []suspect
 	doubts   bool // Only decoding a whole value shows whether it can be read.
 	compares bool // Only a comparison with the decoded value shows whether all has come back.
@@ -21,7 +20,7 @@ type checker struct {
 
 // newChecker goes on from what a copier has found.
 func newChecker(after *copier) *checker {
-	c := &checker{layouts: layouts{}}
+	c := &checker{contents: map[reflect.Type][]content{}}
 	c.planner = newPlanner(c.planOf)
 	c.changed, c.err = after.changed, after.err
 	return c
@@ -60,12 +59,11 @@ func (c *checker) noteZone(v reflect.Value) {
 }
 
 func (c *checker) ofMap(at site) plan {
-	element, key := c.plan(site{at.Type.Elem(), at.name}), c.plan(site{at.Type.Key(), at.name})
-	if element == nil && key == nil {
+	if c.plan(at.elem()) == nil && c.plan(at.key()) == nil {
 		return nil
 	}
-	entries := c.ofEntries(at.Type, key, element)
-	return func(m reflect.Value) { entries(m, reflect.Value{}) }
+	walk, entry := &entries{}, c.ofEntry(at)
+	return func(m reflect.Value) { walk.each(m, entry) }
 }
 
 // ofCoded tries out a value with its own encoding, unless the copier had to do that.
@@ -81,8 +79,8 @@ func (c *checker) ofCoded(at site) plan {
 	return func(v reflect.Value) {
 		if v.IsZero() {
 			noteZero()
-		} else if shallow && !isSame(v, restore(v)) {
-			c.changed[at.Type] = true
+		} else if shallow && !c.changed[at.Type] && !isSame(v, restore(v)) {
+			c.changed[at.Type] = true // The writer tries out all values of such a type.
 		}
 	}
 }
@@ -132,21 +130,16 @@ func (c *checker) ofStruct(at site) plan {
 		// An embedded pointer stays nil unless the image has one of its fields.
 		c.compares = c.compares || mayFlatten(f) && f.Type.Kind() == reflect.Pointer
 	}
-	return c.ofFields(at.Type, func(f reflect.StructField) plan { return c.ofField(at.Type, f) })
+	return c.ofFields(at.Type, c.ofField, c.ofContents(at.Type))
 }
 
-func (c *checker) ofField(owner reflect.Type, f reflect.StructField) plan {
-	at := siteOf(owner, f)
-	switch d := c.plan(at); {
-	case !isSettable(f):
-		return func(v reflect.Value) {
-			if !v.IsZero() {
-				c.fail(at, "a restore cannot set it", "give the field an exported name")
-			}
-		}
-	case f.IsExported() && mayOmit(owner, f):
-		return c.noteUse(f, d)
-	default:
+func (c *checker) ofField(at site, f reflect.StructField) plan {
+	if d := c.plan(at); isSettable(f) {
 		return d
+	}
+	return func(v reflect.Value) {
+		if !v.IsZero() {
+			c.fail(at, "a restore cannot set it", "give the field an exported name")
+		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Embedding and tags can make the library lose a field without an error. So an image decodes each value of
@@ -26,18 +27,14 @@ func suspectsIn(t reflect.Type) (all []suspect) {
 	for _, s := range l.shadowed() {
 		all = append(all, shadowedIn(t, s, l.nested))
 	}
-	omitsAll := false
-	for f := range t.Fields() {
-		tag, at := tagOf(f), siteOf(t, f)
-		switch {
-		case f.Name == "_msgpack":
-			omitsAll = tag.HasOption("omitempty")
-		case tag.HasOption("intern"):
+	for _, s := range l.written {
+		switch at := s.at; {
+		case tagOf(s.field).HasOption("intern"):
 			all = append(all, suspect{
 				at: at, why: "its option intern spoils the strings", spreads: true,
 				remedy: "remove that option, and give the field a type that also reads the earlier snapshots",
 			})
-		case (omitsAll || tag.HasOption("omitempty")) && mayLookEmpty(f.Type):
+		case s.optional && mayLookEmpty(at.Type):
 			all = append(all, suspect{
 				at: at, why: "the option omitempty drops a value that is not zero",
 				remedy: "remove that option",
@@ -59,10 +56,10 @@ func shadowedIn(t reflect.Type, s slot, nested []slot) suspect {
 	steps := []string{remedy}
 	for _, n := range nested {
 		const step = "add the option noinline to the tag of %s, which snapshots have as one value"
-		steps = append(steps, fmt.Sprintf(step, siteOf(n.owner, n.field).name))
+		steps = append(steps, fmt.Sprintf(step, n.at.name))
 	}
 	return suspect{
-		at: siteOf(s.owner, s.field), remedy: strings.Join(steps, ", and "), spreads: true,
+		at: s.at, remedy: strings.Join(steps, ", and "), spreads: true,
 		why: fmt.Sprintf("it would not come back, because another field of %v has its name %q", t, s.name),
 	}
 }
@@ -70,46 +67,23 @@ func shadowedIn(t reflect.Type, s slot, nested []slot) suspect {
 // mayLookEmpty reports whether the option omitempty can drop a value of a type that is not zero. For example,
 // the library takes each netip.Addr for empty, because that struct exports no field.
 func mayLookEmpty(t reflect.Type) bool {
-	if isTime(t) {
-		return false
-	}
 	coded := t.Kind() == reflect.Struct && encodesItself(t)
-	return coded || isOpaque(t) || t.Kind() == reflect.Interface || has[interface{ IsZero() bool }](t)
-}
-
-// comparer compares values with what a restore makes of them. It accepts the differences that
-// "Encoding a snapshot" in docs/machines.md names.
-type comparer struct {
-	suspects []suspect
-	forms    map[reflect.Type]*form
-}
-
-// form is what the comparer needs of a type.
-type form struct {
-	isCoded      bool                  // Its methods or the library decide what is stored of it.
-	mayLookEmpty bool                  // The option omitempty can drop a value that is not zero.
-	fields       []reflect.StructField // Those with state.
+	hidden := coded || isOpaque(t) || t.Kind() == reflect.Interface
+	return !isTime(t) && (hidden || has[interface{ IsZero() bool }](t))
 }
 
 // difference is the path to a value that differs, from its own field outwards.
 type difference struct{ path []site }
 
-// comparer returns the comparer for the planned types, or nil if they need none.
-func (c *checker) comparer() *comparer {
-	if !c.compares {
-		return nil
-	}
-	return &comparer{suspects: c.suspects, forms: map[reflect.Type]*form{}}
-}
-
-// check returns an error unless a value has come back. Undecoded is the error of its decoding.
-func (c *comparer) check(at site, was, is reflect.Value, undecoded error) error {
+// checkSame returns an error unless a value has come back. Undecoded is the error of its decoding. It accepts
+// the differences that "Encoding a snapshot" in docs/machines.md names.
+func (c *checker) checkSame(at site, was, is reflect.Value, undecoded error) error {
 	if undecoded != nil {
 		return errors.Join(undecoded, c.blame(func(s suspect) bool { return s.spreads }))
 	}
 	var d *difference
 	err := at.try(func() error {
-		d = c.compare(was, is)
+		d = compare(was, is)
 		return nil
 	})
 	if d == nil {
@@ -126,24 +100,11 @@ func (c *comparer) check(at site, was, is reflect.Value, undecoded error) error 
 }
 
 // blame returns the refusal of the first suspect that fits, or nil.
-func (c *comparer) blame(fits func(suspect) bool) error {
+func (c *checker) blame(fits func(suspect) bool) error {
 	if i := slices.IndexFunc(c.suspects, fits); i >= 0 {
 		return c.suspects[i].at.refusal(c.suspects[i].why, c.suspects[i].remedy)
 	}
 	return nil
-}
-
-func (c *comparer) formOf(t reflect.Type) *form {
-	f := c.forms[t]
-	if f == nil {
-		hasMethods := t.Kind() != reflect.Pointer && (encodesItself(t) || decodesItself(t))
-		f = &form{isCoded: hasMethods || isOpaque(t), mayLookEmpty: mayLookEmpty(t)}
-		if t.Kind() == reflect.Struct {
-			f.fields = writtenFields(t)
-		}
-		c.forms[t] = f
-	}
-	return f
 }
 
 func differsIf(unequal bool) *difference {
@@ -159,33 +120,33 @@ func isEmptyCollection(v reflect.Value) bool {
 
 // compare returns the first difference, or nil. The method Equal judges a value that is stored or omitted as
 // a whole. It cannot excuse a single lost field, because it may only compare identities.
-func (c *comparer) compare(was, is reflect.Value) *difference {
-	f := c.formOf(was.Type())
-	d := c.compareForms(f, was, is)
-	if d != nil && (f.isCoded || f.mayLookEmpty && is.IsZero()) && isEquivalent(was, is) {
+func compare(was, is reflect.Value) *difference {
+	f := traitsOf(was.Type())
+	d := compareForms(f, was, is)
+	if d != nil && (f.isEncoded || f.mayLookEmpty && is.IsZero()) && isEquivalent(was, is) {
 		return nil
 	}
 	return d
 }
 
-func (c *comparer) compareForms(f *form, was, is reflect.Value) *difference {
+func compareForms(f *traits, was, is reflect.Value) *difference {
 	switch kind := was.Kind(); {
 	case kind == reflect.Interface && !was.IsNil() && !is.IsNil() && was.Elem().Type() == is.Elem().Type():
-		return c.compare(was.Elem(), is.Elem())
+		return compare(was.Elem(), is.Elem())
 	case kind == reflect.Interface && is.IsNil() && isEmptyCollection(was.Elem()):
 		return nil
 	case kind == reflect.Interface:
 		return differsIf(was.IsNil() != is.IsNil() && encodingOf(was) != encodingOf(is))
-	case f.isCoded: // Such a value may be written in several ways, but a lost one is zero.
+	case f.isEncoded: // Such a value may be written in several ways, but a lost one is zero.
 		return differsIf(was.IsZero() != is.IsZero() && encodingOf(was) != encodingOf(is))
 	case kind == reflect.Struct:
-		return c.fields(f.fields, was, is)
+		return compareFields(f.fields, was, is)
 	case kind == reflect.Pointer && !was.IsNil() && !is.IsNil():
-		return c.compare(was.Elem(), is.Elem())
+		return compare(was.Elem(), is.Elem())
 	case kind == reflect.Map:
-		return c.entries(was, is)
+		return compareEntries(was, is)
 	case kind == reflect.Slice, kind == reflect.Array:
-		return c.elements(was, is)
+		return compareElements(was, is)
 	case was.CanFloat():
 		return differsIf(cmp.Compare(was.Float(), is.Float()) != 0) // NaN equals NaN here.
 	default:
@@ -193,13 +154,13 @@ func (c *comparer) compareForms(f *form, was, is reflect.Value) *difference {
 	}
 }
 
-func (c *comparer) fields(fields []reflect.StructField, was, is reflect.Value) *difference {
+func compareFields(fields []reflect.StructField, was, is reflect.Value) *difference {
 	for _, f := range fields {
 		before, after := was.Field(f.Index[0]), is.Field(f.Index[0])
 		if f.Anonymous && before.Kind() == reflect.Pointer && before.IsNil() && !after.IsNil() {
 			before = reflect.New(f.Type.Elem()) // A nil pointer may come back as a zero struct.
 		}
-		if d := c.compare(before, after); d != nil {
+		if d := compare(before, after); d != nil {
 			d.path = append(d.path, siteOf(was.Type(), f))
 			return d
 		}
@@ -207,7 +168,7 @@ func (c *comparer) fields(fields []reflect.StructField, was, is reflect.Value) *
 	return nil
 }
 
-func (c *comparer) elements(was, is reflect.Value) *difference {
+func compareElements(was, is reflect.Value) *difference {
 	if was.Len() != is.Len() {
 		return &difference{}
 	}
@@ -215,57 +176,99 @@ func (c *comparer) elements(was, is reflect.Value) *difference {
 		return differsIf(!bytes.Equal(was.Bytes(), is.Bytes()))
 	}
 	for i := range was.Len() {
-		if d := c.compare(was.Index(i), is.Index(i)); d != nil {
+		if d := compare(was.Index(i), is.Index(i)); d != nil {
 			return d
 		}
 	}
 	return nil
 }
 
-func (c *comparer) entries(was, is reflect.Value) *difference {
+func compareEntries(was, is reflect.Value) *difference {
 	if was.Len() != is.Len() {
 		return &difference{}
 	}
-	var encoded map[string][]reflect.Value // A pointer or a time as a key comes back as another key.
+	// A pointer or a time as a key comes back as another key.
+	encoded := sync.OnceValue(func() map[string][]entry { return newOrderly().byKey(is) })
 	for key, before := range was.Seq2() {
-		candidates := []reflect.Value{is.MapIndex(key)}
-		if !candidates[0].IsValid() {
-			if encoded == nil {
-				encoded = byEncodedKey(is)
-			}
-			candidates = encoded[encodingOf(key)]
+		candidates := []entry{{key, is.MapIndex(key)}}
+		if !candidates[0].value.IsValid() {
+			candidates = encoded()[encodingOf(key)]
 		}
-		if d := c.compareWithAny(before, candidates); d != nil {
+		d := &difference{}
+		for i := 0; d != nil && i < len(candidates); i++ {
+			d = compare(before, candidates[i].value)
+		}
+		if d != nil {
 			return d
 		}
 	}
 	return nil
 }
 
-// compareWithAny returns nil if one of some values has no difference.
-func (c *comparer) compareWithAny(was reflect.Value, candidates []reflect.Value) *difference {
-	if len(candidates) == 0 {
-		return &difference{}
+// A value may come back in another form that means the same, as 0 for a decimal of 0.00. Only its type knows
+// that. So these functions ask its method Equal.
+
+// isEquivalent reports whether the method Equal of a type accepts what has come back. A struct without an
+// Equal of its own needs equivalent fields.
+func isEquivalent(was, is reflect.Value) bool {
+	switch {
+	case callsEqual(was, is):
+		return true
+	case was.Kind() == reflect.Struct:
+		for i := range was.NumField() {
+			if !isEquivalent(was.Field(i), is.Field(i)) {
+				return false
+			}
+		}
+		return true
+	case isEmptyCollection(was):
+		return is.Len() == 0 && (was.IsNil() || !is.IsNil())
+	default:
+		return was.Comparable() && was.Equal(is)
 	}
-	d := c.compare(was, candidates[0])
-	for i := 1; d != nil && i < len(candidates); i++ {
-		d = c.compare(was, candidates[i])
-	}
-	return d
 }
 
-func byEncodedKey(m reflect.Value) map[string][]reflect.Value {
-	values := make(map[string][]reflect.Value, m.Len())
-	for key, value := range m.Seq2() {
-		encoded := encodingOf(key)
-		values[encoded] = append(values[encoded], value)
-	}
-	return values
+// isSame reports whether two addressable values have no difference at all.
+func isSame(a, b reflect.Value) bool {
+	return reflect.DeepEqual(a.Addr().Interface(), b.Addr().Interface())
 }
 
-// encodingOf returns the bytes of a value in an image, or as many as can be written.
-func encodingOf(v reflect.Value) string {
-	o := newOrderly()
-	_ = o.value(addressable(v)) // An omitted value may have no encoding, and then differs from all others.
-	return o.String()
+// callsEqual reports whether a type has its own method Equal, and each of two values accepts the other.
+func callsEqual(a, b reflect.Value) bool {
+	if !a.CanInterface() || !declaresEqual(a.Type()) {
+		return false
+	}
+	a, b = addressable(a), addressable(b)
+	return accepts(a, b) && accepts(b, a)
+}
+
+// equalOf returns the signature of a type's method Equal, with either receiver, or nil. The name is a
+// constant, so that the linker can still drop all other unused methods.
+func equalOf(t reflect.Type) reflect.Type {
+	if t.Kind() == reflect.Interface {
+		method, _ := t.MethodByName("Equal")
+		return method.Type
+	}
+	if method := reflect.Zero(reflect.PointerTo(t)).MethodByName("Equal"); method.IsValid() {
+		return method.Type()
+	}
+	return nil
+}
+
+// declaresEqual reports whether a type has a method Equal that cannot be that of an embedded field. Such a
+// method would know nothing of the other fields. A pointer has no Equal here, so it never equals nil.
+func declaresEqual(t reflect.Type) bool {
+	equal := equalOf(t)
+	promotes := func(f reflect.StructField) bool { return f.Anonymous && equalOf(pointedTo(f.Type)) == equal }
+	return equal != nil && !hasField(t, promotes)
+}
+
+// accepts calls Equal with a value, and then with its address. An argument of the wrong type is a panic.
+func accepts(receiver, argument reflect.Value) bool {
+	says := func(argument reflect.Value) bool {
+		return succeeds(func() bool {
+			return receiver.Addr().MethodByName("Equal").Call([]reflect.Value{argument})[0].Bool()
+		})
+	}
+	return says(argument) || says(argument.Addr())
 }

@@ -36,7 +36,7 @@ func (c *copier) planOf(at site) plan {
 	case isCoded(t) && (c.lossy || !isShallow(t)):
 		return c.byEncoding(at)
 	case kind == reflect.Struct:
-		return c.ofFields(t, func(f reflect.StructField) plan { return c.ofField(t, f) })
+		return c.ofFields(t, c.ofField)
 	case kind == reflect.Array:
 		return c.ofElements(at)
 	case hasElem(t):
@@ -46,31 +46,26 @@ func (c *copier) planOf(at site) plan {
 	}
 }
 
-func (c *copier) ofField(owner reflect.Type, f reflect.StructField) plan {
-	switch {
-	case !isSettable(f):
+func (c *copier) ofField(at site, f reflect.StructField) plan {
+	if !isSettable(f) {
 		return nil
-	case isImmutable(f):
-		return c.shared.ignore(c.plan(siteOf(owner, f)))
-	default:
-		return c.plan(siteOf(owner, f))
 	}
+	if isImmutable(f) {
+		return c.shared.ignore(c.plan(at))
+	}
+	return c.plan(at)
 }
 
 func (c *copier) ofReference(at site) plan {
-	element := c.plan(site{at.Type.Elem(), at.name})
+	element := c.plan(at.elem())
 	switch {
 	case mayWriteNil(at.Type) && (c.lossy || element != nil):
 		return c.ofFragilePointer(at, element)
 	case at.Type.Kind() == reflect.Pointer:
 		return func(v reflect.Value) { v.Set(altered(v.Elem(), element).Addr()) }
 	case isMap(at.Type):
-		entries := c.ofEntries(at.Type, c.plan(site{at.Type.Key(), at.name}), element)
-		return func(v reflect.Value) {
-			m := reflect.MakeMapWithSize(at.Type, v.Len())
-			entries(v, m)
-			v.Set(m)
-		}
+		walk, entry := &entries{}, c.ofEntry(at)
+		return func(m reflect.Value) { walk.replace(m, entry) }
 	}
 	elements, spare := c.ofElements(at), reflect.New(at.Type).Elem()
 	return func(v reflect.Value) {
@@ -111,8 +106,8 @@ func (c *copier) byEncoding(at site) plan {
 		}
 		back := restore(v)
 		if c.err == nil && !c.lossy {
-			if exact, notes := z.amendments(v, back); notes != nil {
-				back = exact
+			if notes := z.amendments(v, back); notes != nil {
+				back, _ = amended(back, notes)
 				c.changed[at.Type] = true
 			}
 		}

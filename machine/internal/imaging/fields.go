@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"reflect"
 	"slices"
+	"strconv"
 
 	"github.com/vmihailenco/tagparser/v2"
 )
@@ -28,7 +29,7 @@ func isLock(t reflect.Type) bool {
 
 // stateFields returns those fields of a struct that the library writes, and those that it omits unasked.
 func stateFields(t reflect.Type) (written, omitted []reflect.StructField) {
-	for f := range t.Fields() {
+	for _, f := range allFields(t) {
 		base := pointedTo(f.Type)
 		switch {
 		case tagOf(f).Name == "-" || f.Name == "_" || f.Type.Size() == 0:
@@ -45,19 +46,13 @@ func stateFields(t reflect.Type) (written, omitted []reflect.StructField) {
 // exportsAField reports whether a struct, or one that it embeds, has an exported field. The field need not
 // be visible in Go. The structs that embed this one are in path.
 func exportsAField(t reflect.Type, path ...reflect.Type) bool {
-	if t.Kind() != reflect.Struct || slices.Contains(path, t) {
-		return false
-	}
-	return slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool {
+	return !slices.Contains(path, t) && hasField(t, func(f reflect.StructField) bool {
 		return f.IsExported() || f.Anonymous && exportsAField(pointedTo(f.Type), append(path, t)...)
 	})
 }
 
 // isOpaque reports whether a type is a struct with state, of which the library sees nothing.
 func isOpaque(t reflect.Type) bool {
-	if t.Kind() != reflect.Struct {
-		return false
-	}
 	written, omitted := stateFields(t)
 	return len(written) == 0 && len(omitted) > 0
 }
@@ -78,69 +73,104 @@ func mayFlatten(f reflect.StructField) bool {
 
 // flattensForEver reports whether a struct embeds a cycle of structs. The library would overflow the stack.
 func flattensForEver(t reflect.Type, path ...reflect.Type) bool {
-	return slices.Contains(path, t) || slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool {
+	return slices.Contains(path, t) || hasField(t, func(f reflect.StructField) bool {
 		return mayFlatten(f) && flattensForEver(pointedTo(f.Type), append(path, t)...)
 	})
 }
 
 // slot is a field of a struct, or of a struct that is flattened into it.
 type slot struct {
-	field    reflect.StructField // Its Index begins at the outer struct.
-	owner    reflect.Type        // The struct that declares the field.
-	name     string              // In an image.
-	optional bool                // It has the option omitempty.
+	field     reflect.StructField // Its Index begins at the outer struct.
+	owner     reflect.Type        // The struct that declares the field.
+	at        site
+	name      string // In an image.
+	optional  bool   // It has the option omitempty.
+	indirect  bool   // It lies behind an embedded pointer.
+	immutable bool   // Its tag allows sharing, or that of an embedded struct around it.
 }
 
 // in returns the field of a value of the outer struct. That is invalid behind a nil pointer.
-func (s *slot) in(outer reflect.Value) reflect.Value {
-	field, _ := outer.FieldByIndexErr(s.field.Index)
+func (s *slot) in(outer reflect.Value) (field reflect.Value) {
+	if outer.IsValid() {
+		field, _ = outer.FieldByIndexErr(s.field.Index)
+	}
 	return field
 }
+
+func (s *slot) is(other slot) bool { return slices.Equal(s.field.Index, other.field.Index) }
 
 // layout is the form of a struct in an image.
 type layout struct {
 	written     []slot           // In their order. A name may occur twice.
+	stored      []slot           // The field that gets the value of each name, or of each index.
 	dropped     []slot           // The option inline leaves out a field whose name is taken.
 	nested      []slot           // Embedded structs that are not flattened, because a name is taken.
 	read        map[string]slot  // Where the value with a name goes.
 	visible     map[string][]int // The index of the first field with a name that Go shows.
+	givenUp     []string         // The names whose values the struct drops on purpose.
 	hasOptional bool             // Some written field has the option omitempty.
 	isArray     bool             // The image has no names.
 }
 
-// layoutOf returns the layout of a struct that does not flatten for ever.
-func layoutOf(t reflect.Type) *layout {
+// layoutOf returns an empty layout for a struct that flattens for ever, and for any other kind of type.
+func layoutOf(t reflect.Type) *layout { return remembered(&allLayouts, t, newLayout) }
+
+func newLayout(t reflect.Type) *layout {
 	l := &layout{read: map[string]slot{}, visible: map[string][]int{}}
+	if t.Kind() != reflect.Struct || flattensForEver(t) {
+		return l
+	}
 	for _, f := range slices.Backward(reflect.VisibleFields(t)) {
 		if f.IsExported() || f.Anonymous {
 			l.visible[cmp.Or(tagOf(f).Name, f.Name)] = f.Index
 		}
 	}
 	omitsAll := false
-	for f := range t.Fields() {
+	for _, f := range allFields(t) {
 		tag := tagOf(f)
-		if f.Name == "_msgpack" {
+		switch {
+		case f.Name == "_msgpack":
 			omitsAll = tag.HasOption("omitempty")
 			l.isArray = tag.HasOption("as_array") || tag.HasOption("asArray")
+		case tag.Name == "-":
+			l.givenUp = append(l.givenUp, f.Name)
+		case f.Name == "_":
+			l.givenUp = append(l.givenUp, tag.Name)
+		case f.IsExported(), f.Anonymous:
+			l.place(slot{
+				field: f, owner: t, at: siteOf(t, f), name: cmp.Or(tag.Name, f.Name),
+				optional: omitsAll || tag.HasOption("omitempty"), immutable: isImmutable(f),
+			})
 		}
-		if tag.Name == "-" || !f.IsExported() && !f.Anonymous {
-			continue
+	}
+	for i, s := range l.written {
+		name := s.name
+		if l.isArray {
+			name = strconv.Itoa(i)
+			l.read[name] = s
 		}
-		own := slot{field: f, owner: t, name: cmp.Or(tag.Name, f.Name)}
-		own.optional = omitsAll || tag.HasOption("omitempty")
-		if mayFlatten(f) && l.flatten(f) {
-			l.read[own.name] = own // An image may also have the embedded struct as one value.
-			continue
-		}
-		if mayFlatten(f) {
-			l.nested = append(l.nested, own)
-		}
-		l.add(own)
-		if alias, has := tag.Options["alias"]; has {
-			l.read[alias] = own
+		target := l.read[name]
+		target.name = name
+		if !slices.ContainsFunc(l.stored, func(earlier slot) bool { return earlier.name == name }) {
+			l.stored = append(l.stored, target)
 		}
 	}
 	return l
+}
+
+// place adds one of the struct's own fields.
+func (l *layout) place(own slot) {
+	if mayFlatten(own.field) {
+		if l.flatten(own) {
+			l.read[own.name] = own // An image may also have the embedded struct as one value.
+			return
+		}
+		l.nested = append(l.nested, own)
+	}
+	l.add(own)
+	if alias, has := tagOf(own.field).Options["alias"]; has {
+		l.read[alias] = own
+	}
 }
 
 func (l *layout) add(s slot) {
@@ -156,26 +186,22 @@ func (l *layout) isTaken(s slot) bool {
 
 // flatten adds the fields of an embedded struct. It declines if one of their names is taken, unless the
 // option inline forces it.
-func (l *layout) flatten(embedded reflect.StructField) bool {
-	inner, forced := layoutOf(pointedTo(embedded.Type)), tagOf(embedded).HasOption("inline")
+func (l *layout) flatten(embedded slot) bool {
+	inner, forced := layoutOf(pointedTo(embedded.at.Type)), tagOf(embedded.field).HasOption("inline")
+	l.givenUp = append(l.givenUp, inner.givenUp...)
 	if !forced && slices.ContainsFunc(inner.written, l.isTaken) {
 		return false
 	}
-	within := func(s slot) slot {
-		s.field.Index = slices.Concat(embedded.Index, s.field.Index)
-		return s
-	}
-	for _, s := range inner.nested {
-		l.nested = append(l.nested, within(s))
-	}
-	for _, s := range inner.dropped {
-		l.dropped = append(l.dropped, within(s))
-	}
+	l.nested = append(l.nested, inner.nested...)
+	l.dropped = append(l.dropped, inner.dropped...)
 	for _, s := range inner.written {
+		s.field.Index = slices.Concat(embedded.field.Index, s.field.Index)
+		s.indirect = s.indirect || embedded.at.Type.Kind() == reflect.Pointer
+		s.immutable = s.immutable || embedded.immutable
 		if forced && l.isTaken(s) {
-			l.dropped = append(l.dropped, within(s))
+			l.dropped = append(l.dropped, s)
 		} else {
-			l.add(within(s))
+			l.add(s)
 		}
 	}
 	return true
@@ -202,9 +228,47 @@ func (l *layout) sourceOf(name string, again bool) slot {
 func (l *layout) shadowed() []slot {
 	all := slices.Clone(l.dropped)
 	for _, s := range l.written {
-		if !l.isArray && !slices.Equal(l.read[s.name].field.Index, s.field.Index) {
+		if !l.isArray && !s.is(l.read[s.name]) {
 			all = append(all, s)
 		}
 	}
 	return all
+}
+
+// countFields returns how many fields of a struct are written.
+func (l *layout) countFields(s reflect.Value) int {
+	n := len(l.written)
+	for i := 0; i < len(l.written) && l.hasOptional; i++ {
+		if at := &l.written[i]; l.omits(at, at.in(s)) {
+			n--
+		}
+	}
+	return n
+}
+
+func (l *layout) omits(at *slot, field reflect.Value) bool {
+	return l.hasOptional && (!field.IsValid() || at.optional && isEmpty(field))
+}
+
+// isEmpty is the test of the option omitempty.
+func isEmpty(v reflect.Value) bool {
+	kind := v.Kind()
+	if kind == reflect.Interface {
+		return v.IsNil() || isEmpty(v.Elem())
+	}
+	if v.CanInterface() && v.Type().NumMethod() > 0 {
+		if z, is := reflect.TypeAssert[interface{ IsZero() bool }](v); is {
+			return isNilable(v.Type()) && v.IsNil() || z.IsZero()
+		}
+	}
+	switch {
+	case kind == reflect.Struct:
+		return layoutOf(v.Type()).countFields(v) == 0
+	case kind == reflect.Array, kind == reflect.Slice, kind == reflect.Map, kind == reflect.String:
+		return v.Len() == 0
+	case v.CanFloat():
+		return v.Float() == 0
+	default:
+		return (kind <= reflect.Uintptr || kind == reflect.Pointer) && v.IsZero()
+	}
 }

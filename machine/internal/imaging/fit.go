@@ -5,9 +5,11 @@ import (
 	"cmp"
 	"encoding"
 	"fmt"
-	"math/big"
+	"math/bits"
 	"reflect"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
@@ -16,80 +18,46 @@ import (
 // The library skips a field that it does not know, and cuts a number that is too large. So a restore reads
 // each entry a second time, and compares it with the present types. The library still does all decoding.
 
-// recorder keeps the bytes that a decoder takes, while it is on.
-type recorder struct {
-	source
-	on    bool
-	taken []byte
-}
-
-// begin drops the bytes that it has kept.
-func (r *recorder) begin(on bool) {
-	r.on = on
-	r.taken = r.taken[:0]
-}
-
-func (r *recorder) Read(p []byte) (int, error) {
-	n, err := r.source.Read(p)
-	if r.on {
-		r.taken = append(r.taken, p[:n]...)
-	}
-	return n, err
-}
-
-func (r *recorder) ReadByte() (byte, error) {
-	b, err := r.source.ReadByte()
-	if r.on && err == nil {
-		r.taken = append(r.taken, b)
-	}
-	return b, err
-}
-
-func (r *recorder) UnreadByte() error {
-	r.taken = r.taken[:max(0, len(r.taken)-1)]
-	return r.source.UnreadByte()
-}
-
 // fit decodes the keys and values of an image, and collects how they differ from their types.
 type fit struct {
+	source
+	direct  *msgpack.Decoder // It reads the source, where no second look is needed.
 	in      recorder
 	first   *msgpack.Decoder // It reads in.
 	unread  bytes.Reader
 	second  *msgpack.Decoder // It reads unread, which has what first has taken.
 	types   map[reflect.Type]*storedType
-	within  string   // The field that second reads.
-	last    string   // The last field that second has begun.
-	name    []byte   // The last name of a field.
-	unused  []string // The optional fields that the writer had, and that were empty everywhere.
-	cut     error    // The first value that does not fit.
-	trusted bool     // The writer had the present types, so no entry needs a second look.
-	unknown bool     // The second look at some entry has failed, so a value may only seem to be lost.
-	inPlace bool     // Second reads the state's own struct, whose maps with entries are tables.
+	within  string                  // The field that second reads.
+	last    string                  // The last field that second has begun.
+	name    []byte                  // The last name of a field.
+	unused  []string                // The optional fields that the writer had, and that were empty everywhere.
+	filled  map[storedField]content // What the names without a field hold in the present map.
+	lost    []storedField           // Those that had values in the earlier maps.
+	cut     error                   // The first value that does not fit.
+	trusted bool                    // The writer had the present types, so no entry needs a second look.
+	unknown bool                    // The second look at some entry has failed, so it may have misread a name.
 }
 
 func newFit(r source) *fit {
-	f := &fit{in: recorder{source: r}, types: map[reflect.Type]*storedType{}}
+	f := &fit{source: r, in: recorder{source: r}, direct: msgpack.NewDecoder(r)}
+	f.types = map[reflect.Type]*storedType{}
+	f.filled = map[storedField]content{}
 	f.first = msgpack.NewDecoder(&f.in)
 	f.second = msgpack.NewDecoder(&f.unread)
 	return f
 }
 
-func (f *fit) trust() {
-	f.trusted = true
-	f.first.Reset(f.in.source)
-}
-
-// decode reads a key or a value into a pointer.
-func (f *fit) decode(into any, at site) error {
-	f.in.begin(!f.trusted && (!isText(at.Type) || f.typeOf(at.Type).parses))
-	err := decodeInto(f.first, into)
-	if !f.in.on {
-		return err
+// decode reads a key or a value. Errors call it by the name.
+func (f *fit) decode(into reflect.Value, name string) error {
+	if f.trusted || isText(into.Type()) && !f.typeOf(into.Type()).parses {
+		return decodeInto(f.direct, into.Addr().Interface())
 	}
+	f.in.taken = f.in.taken[:0]
+	err := decodeInto(f.first, into.Addr().Interface())
 	f.unread.Reset(f.in.taken)
-	f.within = at.name
-	f.last = at.name
-	if !succeeds(func() bool { return f.value(f.typeOf(at.Type)) == nil }) {
+	f.within = name
+	f.last = name
+	if !succeeds(func() bool { return f.value(f.typeOf(into.Type())) == nil }) {
 		f.unknown = true
 	}
 	if err != nil {
@@ -109,17 +77,38 @@ func decodeInto(d *msgpack.Decoder, into any) (err error) {
 	return d.Decode(into)
 }
 
+// storedType is a type, with what an image has shown of it.
+type storedType struct {
+	t         reflect.Type
+	coded     bool               // It has its own encoding.
+	several   bool               // That encoding may have several values.
+	parses    bool               // The library reads it by UnmarshalBinary, although it has UnmarshalText.
+	named     bool               // The image has it as a struct, with the names of its fields.
+	key, elem *storedType        // Those of its Key and Elem, if it has such.
+	met       map[string]*member // The fields that the image has had, by their names there.
+}
+
+// member is a field of a struct.
+type member struct {
+	slot
+	stored *storedType
+}
+
 func (f *fit) typeOf(t reflect.Type) *storedType {
-	s := f.types[t]
-	if s == nil {
-		s = newStoredType(t)
-		f.types[t] = s
-		if isMap(t) {
-			s.key = f.typeOf(t.Key())
-		}
-		if hasElem(t) {
-			s.elem = f.typeOf(t.Elem())
-		}
+	if s := f.types[t]; s != nil {
+		return s
+	}
+	s := &storedType{t: t, met: map[string]*member{}}
+	f.types[t] = s
+	s.several = has[msgpack.CustomDecoder](t) || !decodesItself(t) && !encodesItself(t) && isRegistered(t)
+	s.coded = s.several || decodesItself(t)
+	s.parses = has[encoding.BinaryUnmarshaler](t) && has[encoding.TextUnmarshaler](t) &&
+		!has[msgpack.Unmarshaler](t)
+	if isMap(t) {
+		s.key = f.typeOf(t.Key())
+	}
+	if hasElem(t) {
+		s.elem = f.typeOf(t.Elem())
 	}
 	return s
 }
@@ -211,19 +200,17 @@ func (f *fit) number(t reflect.Type, code byte) error {
 
 // isExact reports whether a type of numbers has an integer. A huge one is uint64(n), and exceeds each int64.
 func isExact(t reflect.Type, n int64, huge bool) bool {
-	if t.Kind() >= reflect.Uint && t.Kind() <= reflect.Uintptr {
+	size := uint64(max(n, -n))
+	digits := bits.Len64(size) - bits.TrailingZeros64(size)
+	switch kind := t.Kind(); {
+	case kind >= reflect.Uint && kind <= reflect.Uintptr:
 		return (n >= 0 || huge) && !t.OverflowUint(uint64(n))
-	}
-	if huge { // The library takes it for a negative number, also on the way to a float.
+	case huge: // The library takes it for a negative number, also on the way to a float.
 		return false
-	}
-	switch t.Kind() {
-	case reflect.Float32:
-		_, accuracy := new(big.Float).SetInt64(n).Float32()
-		return accuracy == big.Exact
-	case reflect.Float64:
-		_, accuracy := new(big.Float).SetInt64(n).Float64()
-		return accuracy == big.Exact
+	case kind == reflect.Float32:
+		return digits <= 24
+	case kind == reflect.Float64:
+		return digits <= 53
 	default:
 		return !t.OverflowInt(n)
 	}
@@ -231,9 +218,10 @@ func isExact(t reflect.Type, n int64, huge bool) bool {
 
 // unnamedFields reads a struct with the option as_array. The library has counted its fields.
 func (f *fit) unnamedFields(s *storedType) error {
+	written := layoutOf(s.t).written
 	n, err := f.second.DecodeArrayLen()
-	for i := 0; i < min(n, len(s.written)) && err == nil; i++ {
-		err = f.field(s.written[i])
+	for i := 0; i < min(n, len(written)) && err == nil; i++ {
+		err = f.field(written[i].at.name, f.typeOf(written[i].at.Type))
 	}
 	return err
 }
@@ -242,39 +230,130 @@ func (f *fit) namedFields(s *storedType) error {
 	s.named = true
 	n, err := f.second.DecodeMapLen()
 	for ; n > 0 && err == nil; n-- {
-		if err = f.readName(); err != nil {
-			return err
-		}
-		if m := s.read[string(f.name)]; m != nil {
-			err = f.field(m)
-		} else {
-			err = f.fieldless(s, string(f.name))
-		}
+		err = f.namedField(s)
 	}
 	return err
 }
 
-// readName reads the name of a field, without an allocation.
-func (f *fit) readName() error {
+// namedField reads the name of a field without an allocation, and then its value.
+func (f *fit) namedField(s *storedType) error {
 	n, err := f.second.DecodeBytesLen()
-	if err != nil {
-		return err
-	}
 	n = min(max(n, 0), f.unread.Len())
 	f.name = slices.Grow(f.name[:0], n)[:n]
-	return f.second.ReadFull(f.name)
+	if err = cmp.Or(err, f.second.ReadFull(f.name)); err != nil {
+		return err
+	}
+	m := s.met[string(f.name)]
+	if m == nil {
+		target, known := layoutOf(s.t).read[string(f.name)]
+		if !known {
+			return f.fieldless(storedField{s.t, string(f.name)})
+		}
+		m = &member{target, f.typeOf(target.at.Type)}
+		s.met[string(f.name)] = m
+	}
+	return f.field(m.at.name, m.stored)
 }
 
-func (f *fit) field(m *member) error {
-	outer, inPlace := f.within, f.inPlace
-	f.inPlace = inPlace && m.at.Type.Kind() == reflect.Struct
-	f.within = m.at.name
-	f.last = m.at.name
-	m.found = true
-	if m.stored == nil {
-		m.stored = f.typeOf(m.at.Type)
-	}
-	err := f.value(m.stored)
-	f.within, f.inPlace = outer, inPlace
+func (f *fit) field(name string, s *storedType) error {
+	outer := f.within
+	f.within = name
+	f.last = name
+	err := f.value(s)
+	f.within = outer
 	return err
+}
+
+// A stored value that no field takes would be lost: its field is renamed, or a later build has added it. So a
+// restore refuses it, unless that field held nothing or its struct has given up the name on purpose. The
+// writer's outline tells which fields held something. It has none where their bytes show that.
+
+// storedField is a name that an image has in a struct.
+type storedField struct {
+	of   reflect.Type
+	name string
+}
+
+// fieldless reads a stored value that no field takes.
+func (f *fit) fieldless(at storedField) error {
+	if f.filled[at] == something {
+		return f.second.Skip()
+	}
+	raw, err := f.second.DecodeRaw()
+	if !looksEmpty(raw) {
+		f.filled[at] = something
+	} else if code := raw[0]; len(raw) > 1 && (code < msgpcode.FixedStrLow || code >= msgpcode.Array16) {
+		f.filled[at] = onlyZeros // It is a list or a map with elements.
+	}
+	return err
+}
+
+// looksEmpty reports whether the bytes of a value have only zeros.
+func looksEmpty(raw []byte) bool {
+	var value any
+	return succeeds(func() bool { return msgpack.Unmarshal(raw, &value) == nil }) && hasOnlyZeros(value)
+}
+
+// hasOnlyZeros also serves the images of releases without outlines. There a list may be an array, a map may
+// be a struct, and a number may write itself as text.
+func hasOnlyZeros(value any) bool {
+	switch v := value.(type) {
+	case time.Time:
+		return v.IsZero()
+	case []byte:
+		return len(bytes.Trim(v, "\x00")) == 0 || len(bytes.Trim(v, "0-")) == 0
+	case []any:
+		return len(v) != 1 && !slices.ContainsFunc(v, func(e any) bool { return !hasOnlyZeros(e) })
+	case map[string]any:
+		for _, field := range v {
+			if inner, isMap := field.(map[string]any); isMap && len(inner) == 0 || !hasOnlyZeros(field) {
+				return false // An empty map may be a member of a set.
+			}
+		}
+		return true
+	default:
+		return v == nil || reflect.ValueOf(v).IsZero()
+	}
+}
+
+// endTable keeps the names with values that a map has lost, once its outline has been read. Without an
+// outline, a list or a map of zeros counts too if its struct has a new field, which may be its new name.
+func (f *fit) endTable(name string) error {
+	for at, filled := range f.filled {
+		isNew := func(field slot) bool { return f.lacks(f.typeOf(at.of), field) }
+		if !f.unknown && (filled == something || slices.ContainsFunc(layoutOf(at.of).stored, isNew)) {
+			f.lost = append(f.lost, at)
+		}
+	}
+	clear(f.filled)
+	if f.cut != nil {
+		return fmt.Errorf("machine: the snapshot of a %s: %w", name, f.cut)
+	}
+	return nil
+}
+
+// checkNames refuses an image with lost values. Any struct may give up the field of another by its full name,
+// because a program cannot change the structs of other modules.
+func (f *fit) checkNames(of reflect.Type) error {
+	var lost, names []string
+	for _, at := range f.lost {
+		full := at.of.String() + "." + at.name
+		declares := func(t reflect.Type) bool {
+			givenUp := layoutOf(t).givenUp
+			return slices.Contains(givenUp, full) || t == at.of && slices.Contains(givenUp, at.name)
+		}
+		// The encoder of a struct may write more than its fields.
+		if !reaches(of, declares) && !encodesItself(at.of) {
+			lost, names = append(lost, full), append(names, at.name)
+		}
+	}
+	if lost == nil {
+		return nil
+	}
+	slices.Sort(lost)
+	return fmt.Errorf("machine: the snapshot of a %v has values of %s, which this build lacks: if a later "+
+		"build has written it, start that build; give a renamed field its stored name by a tag such as "+
+		"`msgpack:%[3]q`; to drop stored values, give their struct a field such as _ struct{} "+
+		"`msgpack:%[3]q`: see \"Change the type of a value\" in docs/machines.md",
+		of, strings.Join(slices.Compact(lost), ", "), slices.Min(names))
 }

@@ -13,17 +13,12 @@ import (
 //
 //	0, mapFormat, the number of entries, then each key and its value, in the order of the keys
 //
-// A map within a value may have any order. No stream of encoding/gob begins with 0. If some time is not in
-// UTC, the image also has zones, as carrier.go describes. optional.go and exact.go add to them. The image
-// then has mapFormat as a wider integer, whose code tells where they are. After their length, the zones are:
-//
-//	zonesFormat, then for each entry with zones: how many entries without zones precede it since the last
-//	such entry, and its zoned, or nil if that is the same as the last one
+// A map within a value may have any order. No stream of encoding/gob begins with 0. The image may also have
+// notes, as notes.go describes. It then has mapFormat as a wider integer, whose code tells where they are.
 const (
 	mapFormat      = 1
-	zonesFormat    = 1
-	zonesCarried   = 0xcc // The code of a uint8.
-	zonesInTrailer = 0xcd // The code of a uint16.
+	notesCarried   = 0xcc // The code of a uint8.
+	notesInTrailer = 0xcd // The code of a uint16.
 )
 
 // OfMap is machine.MapImage.
@@ -34,7 +29,6 @@ func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
 	}
 	shared := &sharing{}
 	t := newTable(of, fmt.Sprintf("a value of %v", of), shared)
-	t.carries = true
 	if t.copier.plan(t.at) == nil {
 		t.unlisted = reflect.ValueOf(maps.Clone(m)) // That is quicker than a list.
 	} else {

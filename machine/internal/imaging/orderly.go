@@ -3,11 +3,13 @@ package imaging
 import (
 	"bytes"
 	"cmp"
+	"encoding"
 	"io"
 	"reflect"
 	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
+	"github.com/vmihailenco/msgpack/v5/msgpcode"
 )
 
 // orderly writes the bytes of the library, but sorts the entries of each map by their bytes. It also keeps
@@ -17,7 +19,6 @@ type orderly struct {
 	bytes.Buffer
 	e        *msgpack.Encoder
 	writers  map[reflect.Type]*writer
-	layouts  layouts
 	interned map[string]int // The strings that the option intern writes only once.
 	entries  [][2]int       // Where the entries of the unfinished maps begin and end in the buffer.
 	sorted   []byte
@@ -37,7 +38,7 @@ type writer struct {
 func (w *writer) run(v reflect.Value) error { return w.write(v) }
 
 func newOrderly() *orderly {
-	o := &orderly{writers: map[reflect.Type]*writer{}, layouts: layouts{}, interned: map[string]int{}}
+	o := &orderly{writers: map[reflect.Type]*writer{}, interned: map[string]int{}}
 	o.e = msgpack.NewEncoder(nil)
 	o.e.ResetDict(&o.Buffer, o.interned)
 	o.e.UseCompactInts(true)
@@ -139,27 +140,19 @@ func (o *orderly) ofList(t reflect.Type) write {
 }
 
 func (o *orderly) ofMap(t reflect.Type) write {
-	key, element := o.writerOf(t.Key()), o.writerOf(t.Elem())
-	keys, elements := spares{of: t.Key()}, spares{of: t.Elem()}
+	key, element, walk := o.writerOf(t.Key()), o.writerOf(t.Elem()), &entries{}
 	return func(m reflect.Value) error {
 		err := o.e.EncodeMapLen(m.Len())
-		if m.Len() == 0 {
-			return err
-		}
-		first, k, e := len(o.entries), keys.get(), elements.get()
-		for entry := m.MapRange(); entry.Next(); {
-			k.SetIterKey(entry)
-			e.SetIterValue(entry)
+		first := len(o.entries)
+		walk.each(m, func(k, e reflect.Value) {
 			from := o.Len()
 			if noKey, noElement := key.run(k), element.run(e); noKey != nil || noElement != nil {
 				err = cmp.Or(err, noKey, noElement)
 			}
 			o.entries = append(o.entries, [2]int{from, o.Len()})
-		}
+		})
 		o.sort(o.entries[first:])
 		o.entries = o.entries[:first]
-		keys.put(k)
-		elements.put(e)
 		return err
 	}
 }
@@ -182,4 +175,67 @@ func (o *orderly) sort(entries [][2]int) {
 func (o *orderly) take(from int) string {
 	defer o.Truncate(from)
 	return string(o.Bytes()[from:])
+}
+
+// encoded returns the bytes of a value in an image, or as many as can be written. They have no zones.
+func (o *orderly) encoded(v reflect.Value) string {
+	_ = o.value(addressable(v)) // The image fails by itself for a value without an encoding, or omits it.
+	return o.take(0)
+}
+
+func encodingOf(v reflect.Value) string { return newOrderly().encoded(v) }
+
+// entry is that of a map within a value.
+type entry struct{ key, value reflect.Value }
+
+// byKey returns the entries of a map by their encoded keys.
+func (o *orderly) byKey(m reflect.Value) map[string][]entry {
+	all := make(map[string][]entry, m.Len())
+	for key, value := range m.Seq2() {
+		encoded := o.encoded(key)
+		all[encoded] = append(all[encoded], entry{key, value})
+	}
+	return all
+}
+
+// A type may have MarshalText only for logs or JSON, and no method for the way back. The library would write
+// such a type by that method, and read it by its kind. So an image also writes it by its kind.
+
+// isOneWay reports whether a type has MarshalText or MarshalBinary, and no decoder.
+func isOneWay(t reflect.Type) bool {
+	marshals := has[encoding.TextMarshaler](t) || has[encoding.BinaryMarshaler](t)
+	knowsLibrary := has[msgpack.CustomEncoder](t) || has[msgpack.Marshaler](t)
+	if t.Kind() == reflect.Interface || !marshals || knowsLibrary || decodesItself(t) {
+		return false
+	}
+	// The library writes the result of a method as bytes. Any other form is that of a registered function.
+	var zero bytes.Buffer
+	succeeds(func() bool { return newEncoder(&zero).EncodeValue(reflect.New(pointedTo(t)).Elem()) == nil })
+	code, nothing := zero.ReadByte()
+	return nothing != nil || code == msgpcode.Nil || msgpcode.IsBin(code)
+}
+
+// hasBytes reports whether the library reads bytes into a type.
+func hasBytes(t reflect.Type) bool {
+	return isText(t) || t.Kind() == reflect.Array && t.Elem().Kind() == reflect.Uint8
+}
+
+// ofOneWayBytes keeps the bytes of the method if they give the value back. A digest keeps them always,
+// because all releases hash the method's text of a copy that has gone through the library once. Other bytes
+// would stop a replica that compares its digest with theirs during an upgrade.
+func (o *orderly) ofOneWayBytes(t reflect.Type) write {
+	byKind := o.byKind(t)
+	return func(v reflect.Value) error {
+		v = addressable(v)
+		switch back, err := o.trip.of(site{Type: t}, v); {
+		case err != nil:
+			return byKind(v)
+		case reflect.DeepEqual(v.Interface(), back.Interface()), o.digest && v.IsZero():
+			return o.e.EncodeValue(v)
+		case o.digest:
+			return o.e.EncodeValue(back)
+		default:
+			return byKind(v)
+		}
+	}
 }

@@ -11,42 +11,44 @@ import (
 
 // ofStruct writes an ordinary struct field by field. Any other takes two passes.
 func (o *orderly) ofStruct(t reflect.Type) write {
-	l := o.layouts.of(t)
-	if isOneWay(t) || o.isRegular(t, l) {
+	l := layoutOf(t)
+	hidden := slices.ContainsFunc(l.written, func(s slot) bool { return !s.field.IsExported() })
+	byLibrary, byFields, _ := zerosOf(t)
+	if isOneWay(t) || !hidden && len(l.shadowed()) == 0 && !reaches(t, interns) && byLibrary == byFields {
 		return o.fieldByField(l, func(field reflect.Type) write { return o.writerOf(field).run })
 	}
-	oneWay, hasMap, hasPointer := reaches(t, isOneWay), holds(t, isMap), holds(t, isCodedPointer)
-	mayBeWrong := func(plain string) bool {
-		return oneWay || hasMap || hasPointer && strings.Contains(plain, encodedNil)
-	}
+	oneWay := reaches(t, isOneWay)
 	return func(s reflect.Value) error {
 		if s.IsZero() && !oneWay {
 			return o.e.EncodeValue(s)
 		}
-		return o.irregular(s, l, mayBeWrong)
+		return o.irregular(s, l)
 	}
 }
 
-// isRegular reports whether the library writes just the layout of a struct, and reads it back. Only a trial
-// shows whether a function is registered for the type.
-func (o *orderly) isRegular(t reflect.Type, l *layout) bool {
-	hidden := func(s slot) bool { return !s.field.IsExported() }
-	if len(l.shadowed()) > 0 || slices.ContainsFunc(l.written, hidden) || reaches(t, interns) {
+// isRegistered reports whether the zero value of a struct is written in another form than its fields give.
+// The library does not tell which functions are registered with it.
+func isRegistered(t reflect.Type) bool {
+	if t.Kind() != reflect.Struct || flattensForEver(t) || isOneWay(t) {
 		return false
 	}
-	ofZero := func(w write) string {
-		from := o.Len()
-		succeeds(func() bool { return w(reflect.New(t).Elem()) == nil }) // A method may reject zero.
-		return o.take(from)
-	}
-	byLibrary := o.fieldByField(l, func(reflect.Type) write { return o.e.EncodeValue })
-	return ofZero(byLibrary) == ofZero(o.e.EncodeValue)
+	byLibrary, byFields, works := zerosOf(t)
+	return works && byLibrary != byFields
+}
+
+// zerosOf writes the zero of a struct in two ways, and tells whether the library can.
+func zerosOf(t reflect.Type) (byLibrary, byFields string, works bool) {
+	o, zero := newOrderly(), reflect.New(t).Elem()
+	fields := o.fieldByField(layoutOf(t), func(reflect.Type) write { return o.e.EncodeValue })
+	works = succeeds(func() bool { return o.e.EncodeValue(zero) == nil }) // A method may reject zero.
+	byLibrary = o.take(0)
+	succeeds(func() bool { return fields(zero) == nil })
+	return byLibrary, o.take(0), works
 }
 
 // interns reports whether a type is a struct with the option intern on some field.
 func interns(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && slices.ContainsFunc(allFields(t),
-		func(f reflect.StructField) bool { return tagOf(f).HasOption("intern") })
+	return hasField(t, func(f reflect.StructField) bool { return tagOf(f).HasOption("intern") })
 }
 
 func (o *orderly) fieldByField(l *layout, writerOf func(reflect.Type) write) write {
@@ -60,13 +62,13 @@ func (o *orderly) fieldByField(l *layout, writerOf func(reflect.Type) write) wri
 		if l.isArray {
 			err = o.e.EncodeArrayLen(len(writers))
 		} else {
-			err = o.e.EncodeMapLen(o.layouts.countFields(s, l))
+			err = o.e.EncodeMapLen(l.countFields(s))
 		}
 		for i := 0; i < len(writers) && err == nil; i++ {
 			at := &l.written[i]
 			field := at.in(s)
 			if !l.isArray {
-				if o.layouts.omits(l, at, field) {
+				if l.omits(at, field) {
 					continue
 				}
 				o.Write(names[i])
@@ -83,57 +85,47 @@ func (o *orderly) fieldByField(l *layout, writerOf func(reflect.Type) write) wri
 
 // irregular lets the library choose the fields of a struct, with their names and their order. It then writes
 // those again that the library would get wrong.
-func (o *orderly) irregular(s reflect.Value, l *layout, mayBeWrong func(plain string) bool) error {
+func (o *orderly) irregular(s reflect.Value, l *layout) error {
 	from := o.Len()
 	if err := o.e.EncodeValue(s); err != nil {
 		return err
 	}
 	plain := o.take(from)
 	d := msgpack.NewDecoder(strings.NewReader(plain))
+	readCount, writeCount := d.DecodeMapLen, o.e.EncodeMapLen
 	if l.isArray {
-		// A second interned string would only refer to the first.
-		again := mayBeWrong(plain) && len(o.interned) == 0
-		if n, notArray := d.DecodeArrayLen(); again && notArray == nil && n == len(l.written) {
-			return o.unnamedFields(s, l, d)
-		}
-	} else if n, notMap := d.DecodeMapLen(); notMap == nil {
-		return o.namedFields(s, l, d, n)
+		readCount, writeCount = d.DecodeArrayLen, o.e.EncodeArrayLen
 	}
-	_, err := o.WriteString(plain) // As when a function that is registered with the library has written it.
-	return err
-}
-
-func (o *orderly) unnamedFields(s reflect.Value, l *layout, plain *msgpack.Decoder) error {
-	err := o.e.EncodeArrayLen(len(l.written))
-	for _, at := range l.written {
-		raw, noValue := plain.DecodeRaw()
-		err = cmp.Or(err, noValue, o.field(s, at, raw))
+	// A registered function may write anything. A second interned string would only refer to the first.
+	n, err := readCount()
+	if err != nil || l.isArray && (n != len(l.written) || len(o.interned) > 0) {
+		_, err = o.WriteString(plain)
+		return err
 	}
-	return err
-}
-
-func (o *orderly) namedFields(s reflect.Value, l *layout, plain *msgpack.Decoder, n int) error {
-	err := o.e.EncodeMapLen(n)
+	err = writeCount(n)
 	names, values := make([]string, n), make([]msgpack.RawMessage, n)
-	for i := range n {
-		var noName, noValue error
-		names[i], noName = plain.DecodeString()
-		values[i], noValue = plain.DecodeRaw()
-		err = cmp.Or(err, noName, noValue)
+	for i := 0; i < n && err == nil; i++ {
+		if !l.isArray {
+			err = d.Decode(&names[i])
+		}
+		raw, noValue := d.DecodeRaw()
+		values[i], err = raw, cmp.Or(err, noValue)
 	}
 	for i := 0; i < n && err == nil; i++ {
-		at := l.sourceOf(names[i], slices.Contains(names[i+1:], names[i]))
-		err = cmp.Or(o.e.EncodeString(names[i]), o.field(s, at, values[i]))
+		if l.isArray {
+			err = o.field(s, l.written[i], values[i])
+		} else {
+			at := l.sourceOf(names[i], slices.Contains(names[i+1:], names[i]))
+			err = cmp.Or(o.e.EncodeString(names[i]), o.field(s, at, values[i]))
+		}
 	}
 	return err
 }
 
 // field writes a field again unless its type is plain. Otherwise it writes raw, the library's bytes.
 func (o *orderly) field(s reflect.Value, at slot, raw []byte) error {
-	if at.field.Type != nil && !o.writerOf(at.field.Type).plain {
-		if field, behindNil := s.FieldByIndexErr(at.field.Index); behindNil == nil {
-			return o.value(field)
-		}
+	if field := at.in(s); at.field.Type != nil && field.IsValid() && !o.writerOf(at.field.Type).plain {
+		return o.value(field)
 	}
 	_, err := o.Write(raw)
 	return err

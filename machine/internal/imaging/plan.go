@@ -16,6 +16,9 @@ func siteOf(owner reflect.Type, f reflect.StructField) site {
 	return site{f.Type, owner.String() + "." + f.Name}
 }
 
+func (at site) key() site  { return site{at.Type.Key(), at.name} }
+func (at site) elem() site { return site{at.Type.Elem(), at.name} }
+
 func (at site) refusal(why, remedy string) error {
 	return fmt.Errorf("machine: a snapshot cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
 		"`msgpack:\"-\"`: with DigestEvery, see \"Change the bytes of a snapshot\" in docs/upgrade.md",
@@ -58,7 +61,7 @@ func (p *planner) plan(at site) plan {
 }
 
 func (p *planner) ofElements(at site) plan {
-	element := p.plan(site{at.Type.Elem(), at.name})
+	element := p.plan(at.elem())
 	if element == nil {
 		return nil
 	}
@@ -69,42 +72,29 @@ func (p *planner) ofElements(at site) plan {
 	}
 }
 
-// ofEntries runs two plans on a copy of each entry of a map. The copies go into another map, if it is valid.
-func (p *planner) ofEntries(t reflect.Type, key, element plan) func(m, into reflect.Value) {
-	keys, elements := spares{of: t.Key()}, spares{of: t.Elem()}
-	return func(m, into reflect.Value) {
-		if m.Len() == 0 {
-			return
-		}
-		k, e := keys.get(), elements.get()
-		for entry := m.MapRange(); entry.Next(); {
-			k.SetIterKey(entry)
-			e.SetIterValue(entry)
-			p.run(key, k)
-			p.run(element, e)
-			if into.IsValid() {
-				into.SetMapIndex(k, e)
-			}
-		}
-		keys.put(k)
-		elements.put(e)
-	}
-}
-
-// ofFields runs a plan on each written field of a struct.
-func (p *planner) ofFields(t reflect.Type, planOf func(reflect.StructField) plan) plan {
+// ofFields runs a plan on each written field of a struct, and then some on the whole.
+func (p *planner) ofFields(t reflect.Type, planOf func(site, reflect.StructField) plan, whole ...plan) plan {
 	var steps []plan
 	for _, f := range writtenFields(t) {
-		if i, d := f.Index[0], planOf(f); d != nil {
+		if i, d := f.Index[0], planOf(siteOf(t, f), f); d != nil {
 			steps = append(steps, func(v reflect.Value) { d(v.Field(i)) })
 		}
 	}
-	if steps == nil {
+	if steps = append(steps, whole...); steps == nil {
 		return nil
 	}
 	return func(v reflect.Value) {
 		for _, step := range steps {
 			p.run(step, v)
 		}
+	}
+}
+
+// ofEntry returns what a walk does to an entry of a map.
+func (p *planner) ofEntry(at site) func(key, element reflect.Value) {
+	ofKey, ofElement := p.plan(at.key()), p.plan(at.elem())
+	return func(key, element reflect.Value) {
+		p.run(ofKey, key)
+		p.run(ofElement, element)
 	}
 }

@@ -24,15 +24,8 @@ func mayWriteNil(t reflect.Type) bool {
 	if t.Kind() != reflect.Pointer || isTime(t.Elem()) {
 		return false
 	}
-	switch t.Elem().Kind() {
-	case reflect.Pointer, reflect.Slice, reflect.Map, reflect.Interface:
-		return true
-	default:
-		return encodesItself(t) || isOpaque(t.Elem())
-	}
+	return isNilable(t.Elem()) || encodesItself(t) || isOpaque(t.Elem())
 }
-
-func isCodedPointer(t reflect.Type) bool { return mayWriteNil(t) && encodesItself(t) }
 
 // wroteNil reports whether nil, or nothing, was written from an offset on.
 func (o *orderly) wroteNil(from int) bool {
@@ -107,7 +100,7 @@ func (c *copier) ofFragilePointer(at site, element plan) plan {
 func mayBeNil(v reflect.Value) bool { return v.IsZero() || v.Kind() == reflect.Interface }
 
 func (c *checker) ofPointer(at site) plan {
-	element, fragile := c.plan(site{at.Type.Elem(), at.name}), mayWriteNil(at.Type)
+	element, fragile := c.plan(at.elem()), mayWriteNil(at.Type)
 	if element == nil && !fragile {
 		return nil
 	}

@@ -3,7 +3,6 @@ package imaging
 import (
 	"reflect"
 	"slices"
-	"sync"
 )
 
 // Two pointers to one value would come back as two values, and a change through one would then miss the
@@ -14,8 +13,6 @@ import (
 type sharing struct {
 	sites   []*references
 	ignored int // So many of the values that enclose the present one never change.
-	checked sync.Once
-	err     error
 }
 
 // references are those of one site. Heap objects never move, and none is freed in the pause.
@@ -29,8 +26,7 @@ func isImmutable(f reflect.StructField) bool { return tagOf(f).HasOption("immuta
 
 // neverChanges reports whether a type is a struct with that tag on a blank field.
 func neverChanges(t reflect.Type) bool {
-	return t.Kind() == reflect.Struct && slices.ContainsFunc(allFields(t),
-		func(f reflect.StructField) bool { return f.Name == "_" && isImmutable(f) })
+	return hasField(t, func(f reflect.StructField) bool { return f.Name == "_" && isImmutable(f) })
 }
 
 // ignore returns a plan within which references may be shared.
@@ -78,46 +74,22 @@ func (s *sharing) note(v reflect.Value, name string) {
 	s.watch(site{v.Type(), name}, func(reflect.Value) {})(v)
 }
 
-// check runs after the pause.
-func (s *sharing) check() error {
-	s.checked.Do(func() {
-		s.err = s.search()
-		for _, r := range s.sites {
-			r.spans = nil
-		}
-	})
-	return s.err
-}
-
 // points reports whether the references are pointers or maps. Two slices may share their elements, because
 // programs often keep the earlier versions of a list that way.
 func (r *references) points() bool { return r.at.Type.Kind() != reflect.Slice }
 
-// shape is what all types have in common whose pointers can be converted to each other.
-type shape struct {
-	kind reflect.Kind
-	size uintptr
-}
+// shapeOf returns what all types have in common whose pointers can be converted to each other.
+func shapeOf(t reflect.Type) [2]any { return [2]any{t.Kind(), t.Size()} }
 
-// mayEnclose reports whether a part of a type has one of some shapes.
-func mayEnclose(t reflect.Type, shapes map[shape]bool) bool {
-	fits := func(part reflect.Type) bool {
-		inline := part.Kind() != reflect.Slice
-		return shapes[shape{part.Kind(), part.Size()}] || inline && mayEnclose(part, shapes)
-	}
-	switch t.Kind() {
-	case reflect.Struct:
-		return slices.ContainsFunc(allFields(t), func(f reflect.StructField) bool { return fits(f.Type) })
-	case reflect.Slice, reflect.Array:
-		return fits(t.Elem())
-	default:
-		return false
-	}
-}
-
-func (s *sharing) search() error {
+// check runs once, after the pause.
+func (s *sharing) check() error {
+	defer func() {
+		for _, r := range s.sites {
+			r.spans = nil
+		}
+	}()
 	var targets []uintptr
-	pointees := map[shape]bool{}
+	pointees := map[[2]any]bool{}
 	for _, r := range s.sites {
 		if r.points() {
 			targets = slices.Grow(targets, len(r.spans))
@@ -126,17 +98,17 @@ func (s *sharing) search() error {
 			}
 		}
 		if t := r.at.Type; t.Kind() == reflect.Pointer && r.spans != nil {
-			pointees[shape{t.Elem().Kind(), t.Elem().Size()}] = true
+			pointees[shapeOf(t.Elem())] = true
 		}
 	}
 	slices.Sort(targets)
-	distinct := true
-	for i := 1; i < len(targets) && distinct; i++ {
-		distinct = targets[i] != targets[i-1]
-	}
+	distinct := len(slices.Compact(slices.Clone(targets))) == len(targets)
 	for _, r := range s.sites {
 		of := pointedTo(r.at.Type) // Two pointers may lead to one constant, unless it is a part of a value.
-		if isConstant(of) || distinct && !mayEnclose(of, pointees) {
+		mayBeTarget := func(part reflect.Type) bool {
+			return (part != of || !r.points()) && pointees[shapeOf(part)]
+		}
+		if isConstant(of) || distinct && !search(of, allFields, mayBeTarget) {
 			continue
 		}
 		for _, span := range r.spans {

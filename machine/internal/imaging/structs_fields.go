@@ -55,35 +55,22 @@ type ownMap struct {
 func mapsOf(t reflect.Type) (all []ownMap) {
 	l := layoutOf(t)
 	for _, at := range l.written {
-		direct, immutable := wayTo(t, at.field.Index)
-		if !direct || l.isArray || !slices.Equal(l.read[at.name].field.Index, at.field.Index) {
+		if at.indirect || l.isArray || !at.is(l.read[at.name]) {
 			continue
 		}
 		var within []ownMap
 		if of := at.field.Type; isMap(of) && !hasOwnEncoding(of) {
-			within = []ownMap{{name: siteOf(at.owner, at.field).name}}
+			within = []ownMap{{name: at.at.name}}
 		} else if hasFields(at.field) {
 			within = mapsOf(of)
 		}
 		for _, m := range within {
 			m.path, m.index = slices.Concat([]string{at.name}, m.path), slices.Concat(at.field.Index, m.index)
-			m.immutable = m.immutable || immutable
+			m.immutable = m.immutable || at.immutable
 			all = append(all, m)
 		}
 	}
 	return all
-}
-
-// wayTo tells whether a field lies behind no embedded pointer, and whether a tag on the way allows sharing.
-func wayTo(t reflect.Type, index []int) (direct, immutable bool) {
-	for _, i := range index {
-		if t.Kind() != reflect.Struct {
-			return false, false
-		}
-		immutable = immutable || isImmutable(t.Field(i))
-		t = t.Field(i).Type
-	}
-	return true, immutable
 }
 
 // takeFrom copies the map of a struct into a table, and gives the struct an empty one. It returns nil for a

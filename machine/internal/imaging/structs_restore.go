@@ -1,11 +1,16 @@
 package imaging
 
 import (
+	"bytes"
 	"encoding/gob"
 	"errors"
 	"fmt"
 	"io"
 	"reflect"
+	"runtime"
+	"slices"
+	"sync"
+	"weak"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
@@ -40,10 +45,7 @@ func readStruct(to reflect.Value, r source, present reflect.Value) error {
 		return err
 	}
 	f, frame := newFit(r), reflect.MakeMap(frameOf(to.Type()))
-	if types == fingerprint(to.Type()) {
-		f.trust()
-	}
-	f.inPlace = true
+	f.trusted = types == fingerprint(to.Type())
 	if err := f.restoreTable(frame, to.Type().String(), makeMaps); err != nil {
 		return err
 	}
@@ -51,7 +53,6 @@ func readStruct(to reflect.Value, r source, present reflect.Value) error {
 	if !rest.IsValid() {
 		return fmt.Errorf("machine: the snapshot of a %v lacks the struct", to.Type())
 	}
-	f.inPlace = false
 	assign(to, rest)
 	if !f.trusted {
 		f.setAdded(to, firstState(to.Addr(), present), false)
@@ -91,7 +92,7 @@ func readMark(r source) (types uint64, err error) {
 }
 
 func (f *fit) restoreTables(s reflect.Value) error {
-	d := msgpack.NewDecoder(f.in.source)
+	d := msgpack.NewDecoder(f.source)
 	n, err := d.DecodeInt()
 	for ; n > 0 && err == nil; n-- {
 		var path []string
@@ -113,23 +114,101 @@ func (f *fit) restoreAt(v reflect.Value, path []string) error {
 	name := v.Type().String()
 	for _, step := range path {
 		if v = reflect.Indirect(v); v.Kind() != reflect.Struct || hasOwnEncoding(v.Type()) {
-			return errNoMap(name)
+			v = reflect.Value{}
+			break
 		}
 		at, known := layoutOf(v.Type()).read[step]
 		if !known {
-			f.typeOf(v.Type()).lose(step)
-			return skipTable(f.in.source)
+			f.lost = append(f.lost, storedField{v.Type(), step})
+			return skipTable(f.source)
 		}
-		name = siteOf(at.owner, at.field).name
+		name = at.at.name
 		v = at.in(v)
 	}
 	if v = reflect.Indirect(v); v.Kind() != reflect.Map || !v.CanSet() || !hasOrder(v.Type().Key()) {
-		return errNoMap(name)
+		return fmt.Errorf("machine: the snapshot has a map in %s, which does not fit its type: keep the "+
+			"earlier type", name)
 	}
 	return f.restoreTable(v, name, nil)
 }
 
-func errNoMap(name string) error {
-	return fmt.Errorf("machine: the snapshot has a map in %s, which does not fit its type: keep the earlier "+
-		"type", name)
+// A field that an image lacks must get the value of a new machine, as at a replica without that image. But a
+// restore may come after many commands. So the first image of each struct is kept: a replica writes or
+// restores an image before its first command.
+
+// firstImages has that image for each struct, until the struct is collected.
+var firstImages sync.Map //nolint:gochecknoglobals // RestoreStruct has no receiver.
+
+// firstImage takes only a small image, because a program may pass another large struct to each snapshot.
+type firstImage struct{ bytes.Buffer }
+
+func (f *firstImage) Write(p []byte) (int, error) {
+	if f.Len()+len(p) > 256<<10 {
+		return 0, io.ErrShortWrite
+	}
+	return f.Buffer.Write(p)
+}
+
+func keyOf(state reflect.Value) any {
+	return [2]any{weak.Make((*byte)(state.UnsafePointer())), state.Type()}
+}
+
+// keepFirst keeps the image of a struct, unless it has an earlier one. The state is a pointer.
+func keepFirst(state reflect.Value, write func(io.Writer) error) {
+	if _, known := firstImages.Load(keyOf(state)); known {
+		return
+	}
+	var image firstImage
+	if write(&image) != nil {
+		image.Buffer = bytes.Buffer{}
+	}
+	firstImages.Store(keyOf(state), image.Bytes())
+	runtime.AddCleanup((*byte)(state.UnsafePointer()), firstImages.Delete, keyOf(state))
+}
+
+// firstState returns the struct of the first image, or the given one if there is no such image.
+func firstState(state, otherwise reflect.Value) reflect.Value {
+	kept, _ := firstImages.Load(keyOf(state))
+	image, _ := kept.([]byte)
+	first := reflect.New(otherwise.Type()).Elem()
+	if readStruct(first, bytes.NewReader(image), first) != nil {
+		return otherwise
+	}
+	return first
+}
+
+// setAdded gives the fields that the frame lacks their first values. Added says that it lacks all of them.
+func (f *fit) setAdded(to, first reflect.Value, added bool) {
+	to, first = reflect.Indirect(to), reflect.Indirect(first)
+	if !to.IsValid() || !first.IsValid() || !added && !f.typeOf(to.Type()).named {
+		return
+	}
+	s, l := f.typeOf(to.Type()), layoutOf(to.Type())
+	for _, m := range l.stored {
+		field, value := m.in(to), m.in(first)
+		lacks, nested := added || f.lacks(s, m), hasFields(m.field)
+		outer := m.field.Index[0]
+		behindNil := !field.IsValid() && to.Field(outer).Kind() == reflect.Pointer
+		// A struct with optional fields also leaves out those behind an embedded pointer that is nil.
+		if behindNil && (added || lacks && !l.hasOptional) { // The embedded pointer is added.
+			field, value, nested = to.Field(outer), first.Field(outer), false
+		}
+		switch {
+		case !field.IsValid() || !value.IsValid() || value.IsZero():
+		case !lacks || nested:
+			f.setAdded(field, value, lacks)
+		case field.CanSet() && (field.IsZero() || isEmptyCollection(field)):
+			field.Set(value)
+		}
+	}
+}
+
+// lacks reports whether the writer of the image did not have a field.
+func (f *fit) lacks(s *storedType, at slot) bool {
+	for _, m := range s.met {
+		if m.is(at) {
+			return false
+		}
+	}
+	return !slices.Contains(f.unused, at.name)
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"hash/fnv"
 	"io"
+	"net"
 	"strings"
 	"sync"
 	"testing"
@@ -267,12 +268,15 @@ func TestImagesFollowEachOtherInAnyReader(t *testing.T) {
 // new input, and counts no executions meanwhile.
 func FuzzRestoreStruct(f *testing.F) {
 	f.Add(written(f, imaging.OfStruct(newShop())).String())
+	f.Add(written(f, imaging.OfStruct(&added[[]net.IP]{"a", []net.IP{{10, 0, 0, 1}}})).String())
 	f.Fuzz(func(_ *testing.T, image string) {
 		// The library allocates as much as a length of 32 bits says. A replica has checked the sums before.
 		long := []byte{msgpcode.Array32, msgpcode.Map32, msgpcode.Bin32, msgpcode.Str32, msgpcode.Ext32}
 		for _, code := range long {
 			image = strings.ReplaceAll(image, string([]byte{code}), "")
 		}
-		_ = imaging.RestoreStruct(&shop{}, strings.NewReader("\x00"+image[min(1, len(image)):]))
+		for _, state := range []any{&shop{}, &added[[]net.IP]{}} {
+			_ = imaging.RestoreStruct(state, strings.NewReader("\x00"+image[min(1, len(image)):]))
+		}
 	})
 }

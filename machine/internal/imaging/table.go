@@ -1,12 +1,18 @@
 package imaging
 
 import (
+	"bufio"
+	"bytes"
 	"cmp"
+	"fmt"
+	"hash"
 	"io"
 	"reflect"
 	"runtime"
 	"slices"
 	"sync"
+
+	"github.com/vmihailenco/msgpack/v5"
 )
 
 // table is the copy of a map whose keys have an order.
@@ -19,9 +25,6 @@ type table struct {
 	copier       *copier
 	checker      *checker
 	bytes        *noter
-	repay        func()
-	checked      sync.Once
-	carries      bool                // Zones travel in carriers, if the values have a place for them.
 	digested     func(reflect.Value) // It changes the shallow copy of a value for a digest, unless it is nil.
 }
 
@@ -30,8 +33,7 @@ func newTable(of reflect.Type, name string, shared *sharing) *table {
 	t := &table{of: of, at: site{of.Elem(), name}, bytes: newNoter(of)}
 	t.copier = newCopier(refers(of.Elem()) || t.bytes.use.changed.Load(), t.bytes.note)
 	t.copier.shared = shared
-	t.repay = t.bytes.loan()
-	runtime.AddCleanup(t, func(repay func()) { repay() }, t.repay) // An image may never be written.
+	runtime.AddCleanup(t, func(repay func()) { repay() }, t.bytes.repay) // An image may never be written.
 	return t
 }
 
@@ -43,8 +45,10 @@ func hasOrder(t reflect.Type) bool {
 // capture runs while commands wait.
 func (t *table) capture(m reflect.Value) {
 	t.list(m)
-	t.visit(&t.copier.planner)
+	t.copier.run(t.copier.ofElements(t.listed()), t.values)
 }
+
+func (t *table) listed() site { return site{t.values.Type(), t.at.name} }
 
 func (t *table) list(m reflect.Value) {
 	t.keys = reflect.MakeSlice(reflect.SliceOf(t.of.Key()), m.Len(), m.Len())
@@ -56,45 +60,40 @@ func (t *table) list(m reflect.Value) {
 	}
 }
 
-// visit gives each value to the copier or the checker.
-func (t *table) visit(p *planner) {
-	d := p.plan(t.at)
-	for i := 0; d != nil && i < t.values.Len(); i++ {
-		p.run(d, t.values.Index(i))
-	}
-}
-
 // check inspects and sorts the copy, while commands go on.
 func (t *table) check() error {
-	t.checked.Do(func() {
-		if t.unlisted.IsValid() {
-			t.list(t.unlisted)
-			t.unlisted = reflect.Value{}
-		}
-		t.checker = newChecker(t.copier)
-		t.visit(&t.checker.planner)
-		t.order = orderOf(t.keys)
+	if t.unlisted.IsValid() {
+		t.list(t.unlisted)
+		t.unlisted = reflect.Value{}
+	}
+	t.order = orderOf(t.keys)
+	t.checker = newChecker(t.copier)
+	err := t.at.try(func() error { // A method IsZero may panic.
+		t.checker.run(t.checker.ofElements(t.listed()), t.values)
+		return nil
 	})
-	return t.checker.err
+	return cmp.Or(t.checker.err, err)
 }
 
 // imageOf returns an image that refuses a state which would not come back from its tables.
 func imageOf(tables []*table, shared *sharing, write func(sink) error) func(io.Writer) error {
-	return func(w io.Writer) error {
-		defer func() {
-			for _, t := range tables {
-				t.repay()
-			}
-		}()
+	check := sync.OnceValue(func() error {
 		for _, t := range tables {
 			if err := t.check(); err != nil {
 				return err
 			}
 		}
-		if err := shared.check(); err != nil {
+		return shared.check()
+	})
+	return func(w io.Writer) error {
+		for _, t := range tables {
+			defer t.bytes.repay()
+		}
+		if err := check(); err != nil {
 			return err
 		}
-		return write(newSink(w))
+		_, digest := w.(hash.Hash)
+		return write(sink{bufio.NewWriter(w), digest})
 	}
 }
 
@@ -112,18 +111,106 @@ func orderOf(keys reflect.Value) []int {
 }
 
 func orderBy[K cmp.Ordered](keys reflect.Value, get func(reflect.Value) K) []int {
-	type row struct {
-		key   K
-		index int
+	order, plain := make([]int, keys.Len()), make([]K, keys.Len())
+	for i := range order {
+		order[i] = i
+		plain[i] = get(keys.Index(i))
 	}
-	rows := make([]row, keys.Len())
-	for i := range rows {
-		rows[i] = row{get(keys.Index(i)), i}
-	}
-	slices.SortFunc(rows, func(a, b row) int { return cmp.Compare(a.key, b.key) })
-	order := make([]int, len(rows))
-	for i, r := range rows {
-		order[i] = r.index
-	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(plain[a], plain[b]) })
 	return order
+}
+
+// sink is the writer of an image.
+type sink struct {
+	*bufio.Writer
+	digest bool // It is a hash. That gets no notes, so it depends neither on the release nor on the process.
+}
+
+// write writes the image of a table that has passed its check.
+func (t *table) write(w sink) error {
+	var notes []byte
+	var err error
+	if !w.digest {
+		if notes, err = t.encodeNotes(); err != nil {
+			return err
+		}
+	}
+	var format any = mapFormat
+	if notes != nil {
+		format = msgpack.RawMessage{notesInTrailer, 0, mapFormat}
+	}
+	_ = newEncoder(w.Writer).EncodeMulti(0, format, len(t.order)) // Flush repeats an error.
+	if err := t.writeEntries(w); err != nil {
+		return err
+	}
+	_, _ = w.Write(notes)
+	return w.Flush()
+}
+
+func (t *table) writeEntries(w sink) error {
+	key := site{t.of.Key(), "a key"}
+	writeKey := writerTo(w.Writer, key, w.digest, reflect.PointerTo(key.Type).NumMethod() > 0, nil)
+	c := t.checker
+	verify := c.doubts || c.compares
+	taken := newTaker(w.Writer, t.bytes.seed, !verify)
+	if !c.compares || w.digest && reaches(t.at.Type, isOneWay) { // Its digest has the method's text.
+		c = nil
+	}
+	writeValue := writerTo(taken, t.at, w.digest, verify, c)
+	second := newCopier(false, nil)
+	second.lossy = len(t.checker.changed) > 0 // All releases write what the methods have made of a value.
+	if t.bytes.shares {
+		second.bytes = taken.take
+	}
+	var take plan
+	if t.bytes.shares || second.lossy {
+		take = second.plan(t.at)
+	}
+	value := reflect.New(t.at.Type).Elem() // The table stays as it is, because it may be written again.
+	for _, i := range t.order {
+		value.Set(t.values.Index(i))
+		if w.digest && t.digested != nil {
+			t.digested(value)
+		}
+		taken.scratch = taken.scratch[:0]
+		clear(taken.large)
+		second.run(take, value)
+		if err := cmp.Or(second.err, writeKey(t.keys.Index(i)), writeValue(value)); err != nil {
+			return err
+		}
+	}
+	if t.bytes.shares && taken.sum != t.bytes.sum {
+		return t.bytes.use.refuse(t.of)
+	}
+	return nil
+}
+
+// writerTo returns the writer of keys or of values, which must be addressable. With verify, it first decodes
+// each as a restore does. A checker, unless it is nil, then checks the decoded value.
+func writerTo(w io.Writer, at site, digest, verify bool, c *checker) write {
+	if !verify && !refers(at.Type) {
+		return newEncoder(w).EncodeValue
+	}
+	o, unread, back := newOrderly(), bytes.NewReader(nil), reflect.New(at.Type)
+	o.digest = digest
+	d, of := msgpack.NewDecoder(unread), o.writerOf(at.Type)
+	encode := func(v reflect.Value) error {
+		if err := of.run(v); err != nil || !verify {
+			return err
+		}
+		back.Elem().SetZero()
+		unread.Reset(o.Bytes())
+		if err := d.Decode(back.Interface()); err != nil || unread.Len() == 0 {
+			return err
+		}
+		return fmt.Errorf("decoding leaves %d bytes", unread.Len())
+	}
+	return func(v reflect.Value) error {
+		err := at.try(func() error { return encode(v) })
+		if c != nil {
+			err = c.checkSame(at, v, back.Elem(), err)
+		}
+		_, unwritten := o.WriteTo(w)
+		return cmp.Or(err, unwritten)
+	}
 }

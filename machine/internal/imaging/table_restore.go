@@ -1,10 +1,12 @@
 package imaging
 
 import (
-	"bytes"
+	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"reflect"
+	"testing/iotest"
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
@@ -13,68 +15,63 @@ import (
 // restoreTable reads an image into a map that is empty or can be set. Errors call the map by the name. Blank,
 // unless it is nil, prepares each value before it is decoded.
 func (f *fit) restoreTable(m reflect.Value, name string, blank func(reflect.Value)) error {
-	inZones := func(err error) error {
-		return fmt.Errorf("machine: the time zones in the snapshot of a %s: %w", name, err)
-	}
-	r := f.in.source
+	const inNotes = "machine: the time zones and other notes in the snapshot of a %s: %w"
+	r := f.source
 	place, entries, err := readHead(r)
 	if err != nil {
 		return err
 	}
-	var zones []byte
-	var carriers int
-	if place == zonesCarried {
-		if zones, carriers, err = readCarriers(r, m.Type().Key(), entries); err != nil {
-			return inZones(err)
+	var notes []byte
+	if place == notesCarried {
+		if notes, entries, err = readCarriers(r, m.Type().Key(), entries); err != nil {
+			return fmt.Errorf(inNotes, name, err)
 		}
 	}
-	hasZones := place == zonesCarried || place == zonesInTrailer
 	keys := reflect.New(reflect.SliceOf(m.Type().Key())).Elem()
-	key, value, times := reflect.New(m.Type().Key()), reflect.New(m.Type().Elem()), newZones()
-	timed := times.isTimed(m.Type().Elem())
+	key, value, times := reflect.New(m.Type().Key()).Elem(), reflect.New(m.Type().Elem()).Elem(), newZones()
+	times.toUTC = true
 	if m.CanSet() { // A damaged number must not take all memory.
 		m.Set(reflect.MakeMapWithSize(m.Type(), min(max(0, entries), 1<<16)))
 	}
-	for i := range entries - carriers {
+	for i := range entries {
 		if err := f.entry(key, value, blank); err != nil {
-			return fmt.Errorf("machine: entry %d of %d in the snapshot of a %s: %w",
-				i+1, entries-carriers, name, err)
+			return fmt.Errorf("machine: entry %d of %d in the snapshot of a %s: %w", i+1, entries, name, err)
 		}
-		if timed {
-			times.seen.forget()
-			times.toUTC(value.Elem())
-		}
-		m.SetMapIndex(key.Elem(), value.Elem())
-		if hasZones {
-			keys.Set(reflect.Append(keys, key.Elem()))
+		times.forget()
+		times.align(reflect.Value{}, value)
+		m.SetMapIndex(key, value)
+		if place == notesCarried || place == notesInTrailer {
+			keys.Grow(1)
+			keys.SetLen(i + 1)
+			keys.Index(i).Set(key)
 		}
 	}
-	if place == zonesInTrailer {
-		zones, err = readTrailer(r)
+	if place == notesInTrailer {
+		notes, err = readTrailer(r)
 	}
-	if hasZones && err == nil {
-		err = f.restoreZones(m, keys, zones)
+	if keys.Len() > 0 && err == nil {
+		err = f.restoreNotes(m, keys, notes)
 	}
 	if err != nil {
-		return inZones(err)
+		return fmt.Errorf(inNotes, name, err)
 	}
-	return nil
+	return f.endTable(name)
 }
 
-// entry decodes a key and its value into two pointers.
+// entry decodes a key and its value.
 func (f *fit) entry(key, value reflect.Value, blank func(reflect.Value)) error {
-	key.Elem().SetZero()
-	value.Elem().SetZero()
+	key.SetZero()
+	value.SetZero()
 	if blank != nil {
-		blank(value.Elem())
+		blank(value)
 	}
-	if err := f.decode(key.Interface(), site{key.Type().Elem(), "the key"}); err != nil {
+	if err := f.decode(key, "the key"); err != nil {
 		return err
 	}
-	return f.decode(value.Interface(), site{value.Type().Elem(), "the value"})
+	return f.decode(value, "the value")
 }
 
-// readHead returns the code that tells the place of the zones, and the number of entries.
+// readHead returns the code that tells the place of the notes, and the number of entries.
 func readHead(r source) (place byte, entries int, err error) {
 	d := msgpack.NewDecoder(r)
 	var format int
@@ -102,48 +99,68 @@ func readHead(r source) (place byte, entries int, err error) {
 func skipTable(r source) error {
 	place, entries, err := readHead(r)
 	d := msgpack.NewDecoder(r)
-	for ; entries > 0 && err == nil; entries-- {
-		if err = d.Skip(); err == nil {
-			err = d.Skip()
-		}
+	for left := 2 * entries; left > 0 && err == nil; left-- {
+		err = d.Skip()
 	}
-	if place == zonesInTrailer && err == nil {
+	if place == notesInTrailer && err == nil {
 		_, err = readTrailer(r)
 	}
 	return err
 }
 
-// restoreZones sets the zones of the entries, whose keys are in the order of the image.
-func (f *fit) restoreZones(m, keys reflect.Value, zones []byte) error {
-	unread := bytes.NewReader(zones)
-	d := msgpack.NewDecoder(unread)
-	format, err := d.DecodeInt()
-	if err != nil {
-		return err
+// source is the reader of an image. No decoder reads ahead in it, so another image can follow.
+type source interface {
+	io.Reader
+	io.ByteScanner
+}
+
+func sourceOf(r io.Reader) source {
+	if s, is := r.(source); is {
+		return s
 	}
-	if format != zonesFormat {
-		return fmt.Errorf("they have format %d: expected %d: run the build that has written them",
-			format, zonesFormat)
+	return scanner{bufio.NewReader(iotest.OneByteReader(r)), r}
+}
+
+// scanner takes single bytes from a buffer that never runs ahead, and all others straight from the reader.
+type scanner struct {
+	*bufio.Reader
+	from io.Reader
+}
+
+func (s scanner) Read(p []byte) (int, error) {
+	if s.Buffered() > 0 {
+		return s.Reader.Read(p)
 	}
-	times := newZones()
-	var last zoned
-	for next := 0; unread.Len() > 0 && times.err == nil; next++ {
-		var gap int
-		var changed *zoned
-		if err := d.DecodeMulti(&gap, &changed); err != nil {
-			return err
-		}
-		if left := keys.Len() - next; gap < 0 || gap >= left {
-			return fmt.Errorf("they skip %d entries, and only %d are left", gap, left)
-		}
-		if changed != nil {
-			last = *changed
-			f.unused = append(f.unused, unusedIn(last)...)
-		}
-		next += gap
-		if value := m.MapIndex(keys.Index(next)); value.IsValid() { // No lookup finds NaN.
-			m.SetMapIndex(keys.Index(next), times.with(value, last))
-		}
+	return s.from.Read(p)
+}
+
+// mayBeGob reports whether the next byte is one with which no image begins.
+func mayBeGob(r source) bool {
+	first, err := r.ReadByte()
+	return err == nil && r.UnreadByte() == nil && first != 0
+}
+
+// recorder keeps the bytes that a decoder takes.
+type recorder struct {
+	source
+	taken []byte
+}
+
+func (r *recorder) Read(p []byte) (int, error) {
+	n, err := r.source.Read(p)
+	r.taken = append(r.taken, p[:n]...)
+	return n, err
+}
+
+func (r *recorder) ReadByte() (byte, error) {
+	b, err := r.source.ReadByte()
+	if err == nil {
+		r.taken = append(r.taken, b)
 	}
-	return times.err
+	return b, err
+}
+
+func (r *recorder) UnreadByte() error {
+	r.taken = r.taken[:max(0, len(r.taken)-1)]
+	return r.source.UnreadByte()
 }

@@ -66,23 +66,19 @@ const (
 // restorerOf is restored for a value with its own encoding. The result keeps the zones of its times. It
 // refuses a value that has lost more than its methods can have meant to omit.
 func (p *planner) restorerOf(at site) func(v reflect.Value) reflect.Value {
+	written, omitted := stateFields(at.Type)
 	var beside []reflect.StructField // The methods of an embedded type know nothing of these.
 	embedded := func(f reflect.StructField) bool { return f.Anonymous && encodesItself(f.Type) }
 	if at.Type.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
-		written, omitted := stateFields(at.Type)
 		beside = slices.DeleteFunc(append(written, omitted...), embedded)
 	}
-	var hidden []reflect.StructField
-	if !encodesItself(at.Type) {
-		_, hidden = stateFields(at.Type)
-	}
+	hasMethods := encodesItself(at.Type)
 	hides := func(v reflect.Value) bool {
-		return slices.ContainsFunc(hidden, func(f reflect.StructField) bool {
+		return !hasMethods && slices.ContainsFunc(omitted, func(f reflect.StructField) bool {
 			return !f.IsExported() && !v.FieldByIndex(f.Index).IsZero()
 		})
 	}
 	times := newZones()
-	timed := times.isTimed(at.Type)
 	return func(v reflect.Value) reflect.Value {
 		back := p.restored(at, v)
 		if hides(v) && !hides(back) && !callsEqual(v, back) {
@@ -101,10 +97,8 @@ func (p *planner) restorerOf(at site) func(v reflect.Value) reflect.Value {
 					"export it, and give the embedded field a name")
 			}
 		}
-		if timed {
-			times.seen.forget()
-			times.copyZones(v, back)
-		}
+		times.forget()
+		times.align(v, back)
 		return back
 	}
 }

@@ -1,13 +1,10 @@
 package imaging
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
-
-	"github.com/vmihailenco/msgpack/v5"
 )
 
 // The library leaves out each unexported field. The type alone shows that, so the refusal needs no value: it
@@ -110,41 +107,7 @@ func isMissed(f reflect.StructField, anew bool) bool {
 func isMessage(t reflect.Type) bool {
 	type message interface{ ProtoMessage() }
 	embeds := func(f reflect.StructField) bool { return f.Anonymous && has[message](f.Type) }
-	return has[message](t) && !slices.ContainsFunc(allFields(t), embeds)
-}
-
-// hasOwnEncoding reports whether methods, or functions registered with the library, decide what is stored.
-func hasOwnEncoding(t reflect.Type) bool {
-	return encodesItself(t) || decodesItself(t) || isRegistered(t)
-}
-
-// isRegistered reports whether the zero value of a struct is written in another form than its fields give.
-// The library does not tell which functions are registered with it.
-func isRegistered(t reflect.Type) bool {
-	if t.Kind() != reflect.Struct || flattensForEver(t) || isOneWay(t) {
-		return false
-	}
-	var zero bytes.Buffer
-	encodes := func() bool { return newEncoder(&zero).EncodeValue(reflect.New(t).Elem()) == nil }
-	if !succeeds(encodes) {
-		return false
-	}
-	l := layoutOf(t)
-	d := msgpack.NewDecoder(&zero)
-	if l.isArray {
-		n, err := d.DecodeArrayLen()
-		return err != nil || n != len(l.written)
-	}
-	n, err := d.DecodeMapLen()
-	if err != nil || n < 0 || n > len(l.written) {
-		return true
-	}
-	if n == 0 {
-		return false
-	}
-	first, err := d.DecodeString()
-	_, known := l.read[first]
-	return err != nil || !known
+	return has[message](t) && !hasField(t, embeds)
 }
 
 // HasSuspectMap reports whether a type is a map that MapImage would refuse, or has one in its fields.
@@ -154,5 +117,5 @@ func HasSuspectMap(t reflect.Type, depth int) bool {
 		return checkExported(t, true) != nil
 	}
 	within := func(f reflect.StructField) bool { return HasSuspectMap(f.Type, depth-1) }
-	return t.Kind() == reflect.Struct && depth > 0 && slices.ContainsFunc(allFields(t), within)
+	return depth > 0 && hasField(t, within)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding"
 	"reflect"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
@@ -23,20 +24,26 @@ func search(t reflect.Type, fields fieldsOf, fits func(reflect.Type) bool) bool 
 			return false
 		}
 		seen[t] = true
-		switch {
-		case fits(t):
+		if fits(t) || isMap(t) && in(t.Key()) || hasElem(t) && in(t.Elem()) {
 			return true
-		case t.Kind() == reflect.Struct:
-			inField := func(f reflect.StructField) bool { return in(f.Type) }
-			return !isTime(t) && slices.ContainsFunc(fields(t), inField)
-		default:
-			return isMap(t) && in(t.Key()) || hasElem(t) && in(t.Elem())
 		}
+		inField := func(f reflect.StructField) bool { return in(f.Type) }
+		return !isTime(t) && slices.ContainsFunc(fields(t), inField)
 	}
 	return in(t)
 }
 
-func allFields(t reflect.Type) []reflect.StructField { return slices.Collect(t.Fields()) }
+// allFields returns none for a type that is no struct.
+func allFields(t reflect.Type) []reflect.StructField {
+	if t.Kind() != reflect.Struct {
+		return nil
+	}
+	return slices.Collect(t.Fields())
+}
+
+func hasField(t reflect.Type, fits func(reflect.StructField) bool) bool {
+	return slices.ContainsFunc(allFields(t), fits)
+}
 
 // refers reports whether a value of the type can hold a map, a pointer or an interface. A struct with slices
 // and its own encoding counts too, because its methods may change them in place, as those of big.Int do.
@@ -50,11 +57,7 @@ func refers(t reflect.Type) bool {
 
 // mayHoldTime reports whether a value of a type can have a time that RestoreMap can set.
 func mayHoldTime(t reflect.Type) bool {
-	hidden := func(f reflect.StructField) bool { return !f.IsExported() && !f.Anonymous }
-	settable := func(s reflect.Type) []reflect.StructField { return slices.DeleteFunc(allFields(s), hidden) }
-	return search(t, settable, func(part reflect.Type) bool {
-		return isTime(part) || part.Kind() == reflect.Interface
-	})
+	return reaches(t, func(p reflect.Type) bool { return isTime(p) || p.Kind() == reflect.Interface })
 }
 
 func writtenFields(t reflect.Type) []reflect.StructField {
@@ -65,11 +68,6 @@ func writtenFields(t reflect.Type) []reflect.StructField {
 // reaches reports whether a type fits, or that of some part which an image has of its values.
 func reaches(t reflect.Type, fits func(reflect.Type) bool) bool {
 	return search(t, writtenFields, fits)
-}
-
-// holds is reaches for a type that may have interfaces. These can hold each type.
-func holds(t reflect.Type, fits func(reflect.Type) bool) bool {
-	return reaches(t, func(part reflect.Type) bool { return fits(part) || part.Kind() == reflect.Interface })
 }
 
 func isTime(t reflect.Type) bool { return t == reflect.TypeFor[time.Time]() }
@@ -98,6 +96,17 @@ func hasElem(t reflect.Type) bool {
 	return kind == reflect.Pointer || kind == reflect.Slice || kind == reflect.Array || kind == reflect.Map
 }
 
+func isNilable(t reflect.Type) bool {
+	return hasElem(t) && t.Kind() != reflect.Array || t.Kind() == reflect.Interface
+}
+
+func hasElements(v reflect.Value) bool { return v.Kind() == reflect.Slice || v.Kind() == reflect.Array }
+
+// hasOwnEncoding reports whether methods, or functions registered with the library, decide what is stored.
+func hasOwnEncoding(t reflect.Type) bool {
+	return encodesItself(t) || decodesItself(t) || isRegistered(t)
+}
+
 // encodesItself reports whether an image leaves a type to its methods.
 func encodesItself(t reflect.Type) bool { return hasEncoder(t) && !isOneWay(t) }
 
@@ -116,20 +125,88 @@ func has[I any](t reflect.Type) bool {
 	return t.Implements(reflect.TypeFor[I]()) || reflect.PointerTo(t).Implements(reflect.TypeFor[I]())
 }
 
-// spares has addressable values of one type, for the keys or the elements of maps. A map within a map of the
-// same type needs another one.
-type spares struct {
-	of   reflect.Type
-	free []reflect.Value
+// traits are what the walks through values ask of a type again and again.
+type traits struct {
+	isEncoded    bool                  // Its methods or the library decide what is stored of it.
+	mayLookEmpty bool                  // The option omitempty can drop a value that is not zero.
+	fields       []reflect.StructField // Those with state.
+	exactParts   []reflect.StructField
+	timed        []slot // The stored fields that may hold a time.
 }
 
-func (s *spares) get() reflect.Value {
-	if len(s.free) == 0 {
-		return reflect.New(s.of).Elem()
+var allTraits, allLayouts sync.Map //nolint:gochecknoglobals // Types never change.
+
+// remembered computes a fact about a type only once.
+func remembered[V any](known *sync.Map, t reflect.Type, compute func(reflect.Type) *V) *V {
+	stored, has := known.Load(t)
+	if !has {
+		stored, _ = known.LoadOrStore(t, compute(t))
 	}
-	v := s.free[len(s.free)-1]
-	s.free = s.free[:len(s.free)-1]
-	return v
+	fact, _ := stored.(*V)
+	return fact
 }
 
-func (s *spares) put(v reflect.Value) { s.free = append(s.free, v) }
+func traitsOf(t reflect.Type) *traits {
+	return remembered(&allTraits, t, func(t reflect.Type) *traits {
+		timeless := func(s slot) bool { return !mayHoldTime(s.at.Type) }
+		return &traits{
+			isEncoded: isCoded(t) || t.Kind() != reflect.Pointer && decodesItself(t),
+			fields:    writtenFields(t), mayLookEmpty: mayLookEmpty(t), exactParts: exactPartsOf(t),
+			timed: slices.DeleteFunc(slices.Clone(layoutOf(t).stored), timeless),
+		}
+	})
+}
+
+// entries walks through maps of one type. It reuses its copies of a key and an element, of which a map within
+// such a map needs another pair.
+type entries struct {
+	pairs [][2]reflect.Value
+	depth int
+}
+
+// each gives addressable copies of each entry to a function.
+func (e *entries) each(m reflect.Value, visit func(key, element reflect.Value)) {
+	if t := m.Type(); e.depth == len(e.pairs) {
+		e.pairs = append(e.pairs, [2]reflect.Value{reflect.New(t.Key()).Elem(), reflect.New(t.Elem()).Elem()})
+	}
+	key, element := e.pairs[e.depth][0], e.pairs[e.depth][1]
+	e.depth++
+	for entry := m.MapRange(); entry.Next(); {
+		key.SetIterKey(entry)
+		element.SetIterValue(entry)
+		visit(key, element)
+	}
+	e.depth--
+}
+
+// replace sets a map to a new one, with the entries as a function has changed them.
+func (e *entries) replace(m reflect.Value, change func(key, element reflect.Value)) {
+	changed := reflect.MakeMapWithSize(m.Type(), m.Len())
+	e.each(m, func(key, element reflect.Value) {
+		change(key, element)
+		changed.SetMapIndex(key, element)
+	})
+	m.Set(changed)
+}
+
+// succeeds returns the result of a test that calls a type's methods, or false if one of them panics.
+func succeeds(test func() bool) bool {
+	defer func() { _ = recover() }()
+	return test()
+}
+
+// altered returns a shallow copy of a value that cannot be set, after a change.
+func altered(v reflect.Value, change plan) reflect.Value {
+	copied := addressable(v)
+	if change != nil {
+		change(copied)
+	}
+	return copied
+}
+
+// addressable returns a shallow copy of a value, which has the methods of the pointer.
+func addressable(v reflect.Value) reflect.Value {
+	copied := reflect.New(v.Type()).Elem()
+	copied.Set(v)
+	return copied
+}

@@ -26,7 +26,7 @@ type (
 // A search along each path took 20 s for each snapshot of twenty such types.
 func TestASearchOfTypesMeetsEachOnce(t *testing.T) {
 	asked := map[reflect.Type]bool{}
-	require.False(t, holds(reflect.TypeFor[order](), func(of reflect.Type) bool {
+	require.False(t, reaches(reflect.TypeFor[order](), func(of reflect.Type) bool {
 		require.False(t, asked[of], "%v comes twice", of)
 		asked[of] = true
 		return false

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 )
 
@@ -22,21 +22,6 @@ type zone struct {
 	Offset   int  // Of a fixed zone, in seconds east of UTC.
 }
 
-// zoned is a part of a value that is a time with a zone, or has such times. Pointers and interfaces are no
-// parts of their own.
-type zoned struct {
-	_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads the tag.
-	// Step leads to the part: the name of a field in the image, an index, or a mark and the encoded key.
-	Step   string
-	Zone   *zone
-	Within []zoned
-}
-
-func (z zoned) equals(other zoned) bool {
-	sameZone := z.Zone == other.Zone || z.Zone != nil && other.Zone != nil && *z.Zone == *other.Zone
-	return sameZone && z.Step == other.Step && slices.EqualFunc(z.Within, other.Within, zoned.equals)
-}
-
 // These begin a step into a map.
 const (
 	toKey   = "k"
@@ -45,29 +30,41 @@ const (
 
 // zones finds and sets the zones of times.
 type zones struct {
-	seen    visited // Within the present value.
+	seen    map[[2]any]bool // The types and addresses that the walk through the present value has followed.
 	timed   map[reflect.Type]bool
-	structs map[reflect.Type]*timedStruct
-	changed map[reflect.Type]bool // The types whose values may need amendments.
-	parts   map[reflect.Type][]reflect.StructField
+	changed map[reflect.Type]bool   // The types whose values may need amendments.
+	fitted  map[reflect.Type]string // The last amendment of each.
 	made    map[zone]*time.Location
 	keys    *orderly
-	inKey   bool // The present value is a part of the key of a map.
+	toUTC   bool // A time without an original goes to UTC.
 	err     error
 	failed  string // The innermost field that has caused err, if any.
 }
 
-// timedStruct has the fields of a struct that may hold a time. The name of a slot is its step.
-type timedStruct struct {
-	written []slot
-	read    map[string]slot
-}
-
 func newZones() *zones {
 	return &zones{
-		timed: map[reflect.Type]bool{}, structs: map[reflect.Type]*timedStruct{},
-		parts: map[reflect.Type][]reflect.StructField{}, made: map[zone]*time.Location{}, keys: newOrderly(),
+		seen: map[[2]any]bool{}, timed: map[reflect.Type]bool{},
+		fitted: map[reflect.Type]string{}, made: map[zone]*time.Location{}, keys: newOrderly(),
 	}
+}
+
+// forget begins the next value. It keeps a small map, which is quick to clear.
+func (z *zones) forget() {
+	if len(z.seen) > 8 {
+		z.seen = map[[2]any]bool{}
+	}
+	clear(z.seen)
+}
+
+// follow returns what a pointer points to. That is invalid for nil, and for a pointer that it has followed,
+// because a type with its own encoding may decode itself into a cycle.
+func (z *zones) follow(pointer reflect.Value) reflect.Value {
+	self := [2]any{pointer.Type(), pointer.UnsafePointer()}
+	if pointer.IsNil() || z.seen[self] {
+		return reflect.Value{}
+	}
+	z.seen[self] = true
+	return pointer.Elem()
 }
 
 func (z *zones) isTimed(t reflect.Type) bool {
@@ -80,89 +77,52 @@ func (z *zones) isTimed(t reflect.Type) bool {
 	return timed
 }
 
-func (z *zones) structOf(t reflect.Type) *timedStruct {
-	if s := z.structs[t]; s != nil {
-		return s
-	}
-	s := &timedStruct{}
-	z.structs[t] = s
-	if flattensForEver(t) {
-		return s
-	}
-	l := layoutOf(t)
-	s.read = l.read
-	taken := map[string]bool{}
-	for i, at := range l.written {
-		if l.isArray {
-			at.name = strconv.Itoa(i)
-			s.read[at.name] = at
-		}
-		target := s.read[at.name] // Of several fields with one name, only this one comes back.
-		target.name = at.name
-		if !taken[at.name] && z.isTimed(target.field.Type) {
-			s.written = append(s.written, target)
-		}
-		taken[at.name] = true
-	}
-	return s
-}
-
-// find returns the zones within a value, and whether it has any.
-func (z *zones) find(v reflect.Value) (found zoned, has bool) {
-	if !v.IsValid() || !z.isTimed(v.Type()) {
-		return found, false
-	}
+// find returns the note of a value. InKey says that the value is a part of the key of a map.
+func (z *zones) find(v reflect.Value, inKey bool) (found note) {
 	switch kind := v.Kind(); {
+	case !v.IsValid() || z.err != nil || !z.isTimed(v.Type()):
 	case kind == reflect.Pointer:
-		return z.findIn(z.seen.follow(v), false)
+		return z.find(z.follow(v), false)
 	case kind == reflect.Interface:
-		return z.find(v.Elem())
-	case isTime(v.Type()):
-		return z.ofTime(v)
-	case z.changed[v.Type()] && v.CanInterface() && len(z.exactParts(v.Type())) > 0:
+		return z.find(v.Elem(), inKey)
+	case z.changed[v.Type()] && v.CanInterface() && len(traitsOf(v.Type()).exactParts) > 0:
 		found.Within = z.amendmentsOf(v)
-	case kind == reflect.Struct:
-		found.Within = z.inFields(v)
-	case kind == reflect.Map:
-		found.Within = z.inEntries(v)
+	case kind == reflect.Struct && !isTime(v.Type()):
+		for _, s := range layoutOf(v.Type()).stored {
+			if found.add(s.name, z.find(s.in(v), inKey)); z.err != nil {
+				z.failed = cmp.Or(z.failed, s.at.name)
+			}
+		}
 	case hasElements(v):
-		found.Within = z.inElements(v)
+		for i := range v.Len() {
+			found.add(strconv.Itoa(i), z.find(v.Index(i), inKey))
+		}
+	case !v.CanInterface():
+	case kind == reflect.Struct:
+		found.Zone = z.ofTime(v, inKey)
+	case kind == reflect.Map:
+		return z.inEntries(v)
 	}
-	return found, found.Within != nil
+	return found
 }
 
-// findIn is find for a key of a map, or for a value that a key only points to.
-func (z *zones) findIn(v reflect.Value, key bool) (found zoned, has bool) {
-	outer := z.inKey
-	z.inKey = key
-	found, has = z.find(v)
-	z.inKey = outer
-	return found, has
-}
-
-func (z *zones) ofTime(v reflect.Value) (found zoned, has bool) {
-	if !v.CanInterface() {
-		return found, false
-	}
+// ofTime returns nil for UTC.
+func (z *zones) ofTime(v reflect.Value, inKey bool) *zone {
 	t, _ := reflect.TypeAssert[time.Time](v)
-	if z.inKey {
-		return z.ofKey(t)
-	}
 	of := zoneOf(t)
-	if of.Fixed && of.Offset == 0 && (of.Name == "" || of.Name == "UTC") {
-		return found, false
+	switch {
+	case inKey && t.Location() != time.UTC:
+		of = z.ofKey(t, of)
+	case of.Fixed && of.Offset == 0 && (of.Name == "" || of.Name == "UTC"):
+		return nil
 	}
 	z.locate(of) // No process could restore a zone that this one cannot.
-	return zoned{Zone: new(of)}, true
+	return new(of)
 }
 
 // ofKey refuses a key that a lookup would miss after a restore. A map compares the pointers to the locations,
 // so a local key must stay local. Go also has one location for UTC, and one for each unnamed whole hour.
-func (z *zones) ofKey(t time.Time) (found zoned, has bool) {
-	if t.Location() == time.UTC {
-		return found, false
-	}
-	of := zoneOf(t)
+func (z *zones) ofKey(t time.Time, of zone) zone {
 	if t.Location() == time.Local {
 		of = zone{Name: "Local"} // LoadLocation knows this name.
 	}
@@ -170,7 +130,7 @@ func (z *zones) ofKey(t time.Time) (found zoned, has bool) {
 		z.err = cmp.Or(z.err, fmt.Errorf("the time %v is the key of a map, where no lookup would find it "+
 			"after a restore: call UTC on such keys", t))
 	}
-	return zoned{Zone: new(of)}, true
+	return of
 }
 
 // zoneOf gives a local time only its offset. A parser chooses the local zone if the offsets are equal, so
@@ -206,136 +166,123 @@ func (z *zones) locate(of zone) *time.Location {
 	return at
 }
 
-func (z *zones) inFields(s reflect.Value) (all []zoned) {
-	for _, at := range z.structOf(s.Type()).written {
-		if z.err != nil {
-			break
-		}
-		if part, has := z.find(at.in(s)); has {
-			part.Step = at.name
-			all = append(all, part)
-		}
-		if z.err != nil {
-			z.failed = cmp.Or(z.failed, siteOf(at.owner, at.field).name)
+func (z *zones) inEntries(m reflect.Value) (found note) {
+	all, zonedKey := z.keys.byKey(m), false
+	// Only the first way to a shared pointer leads to its zones, so all replicas need one order.
+	for _, encoded := range slices.Sorted(maps.Keys(all)) {
+		for _, e := range all[encoded] {
+			ofKey := z.find(e.key, true)
+			zonedKey = zonedKey || !ofKey.isEmpty()
+			found.add(toKey+encoded, ofKey)
+			found.add(toValue+encoded, z.find(e.value, false))
 		}
 	}
-	return all
-}
-
-func (z *zones) inElements(list reflect.Value) (all []zoned) {
-	for i := range list.Len() {
-		if part, has := z.find(list.Index(i)); has {
-			part.Step = strconv.Itoa(i)
-			all = append(all, part)
-		}
+	if zonedKey && len(all) < m.Len() {
+		z.err = cmp.Or(z.err, errors.New("two keys of a map are one instant in two zones, and would come "+
+			"back as one key: keep such keys in UTC"))
 	}
-	return all
+	return found
 }
 
-func (z *zones) inEntries(m reflect.Value) (all []zoned) {
-	if !m.CanInterface() {
-		return nil
-	}
-	zonedKey := false
-	for _, e := range z.sorted(m) { // Only the first way to a shared pointer leads to its zones.
-		if part, has := z.findIn(e.key, true); has {
-			part.Step = toKey + e.encoded
-			all = append(all, part)
-			zonedKey = true
-		}
-		if part, has := z.find(e.value); has {
-			part.Step = toValue + e.encoded
-			all = append(all, part)
-		}
-	}
-	if zonedKey && len(byEncodedKey(m)) < m.Len() {
-		z.err = cmp.Or(z.err, errTwoZones)
-	}
-	return all
-}
-
-// keyedValue is an entry of a map within a value.
-type keyedValue struct {
-	encoded    string
-	key, value reflect.Value
-}
-
-func (z *zones) sorted(m reflect.Value) (all []keyedValue) {
-	for key, value := range m.Seq2() {
-		all = append(all, keyedValue{z.encoded(key), key, value})
-	}
-	slices.SortFunc(all, func(a, b keyedValue) int { return cmp.Compare(a.encoded, b.encoded) })
-	return all
-}
-
-var errTwoZones = errors.New("two keys of a map are one instant in two zones, and would come back as one " +
-	"key: keep such keys in UTC")
-
-// encoded returns the bytes of a key in an image. They do not depend on zones.
-func (z *zones) encoded(key reflect.Value) string {
-	_ = z.keys.value(addressable(key)) // The image fails by itself for a key without an encoding.
-	return z.keys.take(0)
-}
-
-// put sets the zones within an addressable value. It skips the parts that the value no longer has.
-func (z *zones) put(v reflect.Value, of zoned) {
+// put applies a note to an addressable value. It skips the parts that the value no longer has.
+func (z *zones) put(v reflect.Value, of note) {
 	switch kind := v.Kind(); {
+	case of.isEmpty(), !v.IsValid():
 	case kind == reflect.Pointer:
 		z.put(v.Elem(), of)
-	case kind != reflect.Interface && len(of.Within) > 0 && strings.HasPrefix(of.Within[0].Step, toExact):
+	case kind != reflect.Interface && v.CanSet() && of.amends():
 		z.amend(v, of.Within)
 	case kind == reflect.Struct && !isTime(v.Type()):
-		z.putFields(v, of.Within)
+		fields := layoutOf(v.Type()).read
+		for _, part := range of.Within {
+			if s, known := fields[part.Step]; known {
+				z.put(s.in(v), part)
+			}
+		}
 	case !v.CanSet():
-	case kind == reflect.Struct:
-		z.putTime(v, of)
+	case kind == reflect.Struct && of.Zone != nil:
+		moveTo(v, z.locate(*of.Zone))
 	case kind == reflect.Interface && !v.IsNil():
 		v.Set(z.with(v.Elem(), of))
 	case kind == reflect.Map && v.Len() > 0:
-		z.putEntries(v, of.Within)
-	case kind == reflect.Slice, kind == reflect.Array:
-		z.putElements(v, of.Within)
+		bySteps := make(map[string]note, len(of.Within))
+		for _, part := range of.Within {
+			bySteps[part.Step] = part
+		}
+		new(entries).replace(v, func(key, value reflect.Value) {
+			encoded := z.keys.encoded(key)
+			z.put(key, bySteps[toKey+encoded])
+			z.put(value, bySteps[toValue+encoded])
+		})
+	case hasElements(v):
+		for _, part := range of.Within {
+			if i, err := strconv.Atoi(part.Step); err == nil && i >= 0 && i < v.Len() {
+				z.put(v.Index(i), part)
+			}
+		}
 	}
 }
 
 // with is put for a value that cannot be set. It returns a copy.
-func (z *zones) with(v reflect.Value, of zoned) reflect.Value {
+func (z *zones) with(v reflect.Value, of note) reflect.Value {
 	return altered(v, func(moved reflect.Value) { z.put(moved, of) })
 }
 
-func (z *zones) putTime(v reflect.Value, of zoned) {
+func moveTo(v reflect.Value, location *time.Location) {
 	t, _ := reflect.TypeAssert[*time.Time](v.Addr())
-	if of.Zone != nil {
-		*t = t.In(z.locate(*of.Zone))
-	}
+	*t = t.In(location)
 }
 
-func (z *zones) putFields(s reflect.Value, parts []zoned) {
-	fields := z.structOf(s.Type()).read
-	for _, part := range parts {
-		if at, known := fields[part.Step]; known {
-			z.put(at.in(s), part)
+// align gives each time within a decoded value the zone that it has in the original, which is invalid in a
+// restore. The library reads times in the zone of the process, in which replicas would print them
+// differently, and find no entry under a time as a key. The walk only goes where the decoded value has
+// something, because the original may refer to much that its encoding leaves out, such as its parent.
+func (z *zones) align(from, to reflect.Value) {
+	if from.Kind() == reflect.Interface {
+		from = from.Elem()
+	}
+	from = reflect.Indirect(from)
+	switch kind, has := to.Kind(), from.IsValid(); {
+	case !to.IsValid() || !has && !z.toUTC || !z.isTimed(to.Type()):
+	case kind == reflect.Pointer:
+		z.align(from, z.follow(to))
+	case kind == reflect.Struct && has && from.Type() != to.Type():
+	case kind == reflect.Struct && !isTime(to.Type()):
+		for _, s := range traitsOf(to.Type()).timed {
+			z.align(s.in(from), s.in(to))
+		}
+	case !to.CanSet() || has && !from.CanInterface():
+	case kind == reflect.Struct && has:
+		original, _ := reflect.TypeAssert[time.Time](from)
+		moveTo(to, original.Location())
+	case kind == reflect.Struct:
+		moveTo(to, time.UTC)
+	case kind == reflect.Interface && !to.IsNil():
+		to.Set(altered(to.Elem(), func(held reflect.Value) { z.align(from, held) }))
+	case kind == reflect.Map && to.Len() > 0:
+		z.alignEntries(from, to)
+	case hasElements(to):
+		for i := range to.Len() {
+			var original reflect.Value
+			if hasElements(from) && i < from.Len() {
+				original = from.Index(i)
+			}
+			z.align(original, to.Index(i))
 		}
 	}
 }
 
-func (z *zones) putElements(list reflect.Value, parts []zoned) {
-	for _, part := range parts {
-		if i, err := strconv.Atoi(part.Step); err == nil && i >= 0 && i < list.Len() {
-			z.put(list.Index(i), part)
+func (z *zones) alignEntries(from, to reflect.Value) {
+	var originals map[string][]entry
+	if from.Kind() == reflect.Map {
+		originals = z.keys.byKey(from)
+	}
+	new(entries).replace(to, func(key, value reflect.Value) {
+		var original entry
+		if originals != nil {
+			original = cmp.Or(originals[z.keys.encoded(key)]...)
 		}
-	}
-}
-
-func (z *zones) putEntries(m reflect.Value, parts []zoned) {
-	bySteps := make(map[string]zoned, len(parts))
-	for _, part := range parts {
-		bySteps[part.Step] = part
-	}
-	moved := reflect.MakeMapWithSize(m.Type(), m.Len())
-	for key, value := range m.Seq2() {
-		encoded := z.encoded(key)
-		moved.SetMapIndex(z.with(key, bySteps[toKey+encoded]), z.with(value, bySteps[toValue+encoded]))
-	}
-	m.Set(moved)
+		z.align(original.key, key)
+		z.align(original.value, value)
+	})
 }

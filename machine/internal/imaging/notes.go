@@ -1,0 +1,183 @@
+package imaging
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"reflect"
+
+	"github.com/vmihailenco/msgpack/v5"
+	"github.com/vmihailenco/msgpack/v5/msgpcode"
+)
+
+// The notes of a map tell a restore what the entries do not: the zones of times (zones.go), exact forms
+// (exact.go), and what the writer knew of its fields (outline.go). A digest leaves them out. Most maps need
+// none. They follow the entries as a trailer:
+//
+//	their length, notesFormat, then for each entry with a note: how many entries without one precede it since
+//	the last such entry, and its note, or nil if that is the same as the last one
+//
+// Earlier releases have also put these bytes into extra entries, the carriers, which come first. The first
+// extension of MessagePack within the value of a carrier is a piece of the notes.
+const (
+	notesFormat = 1
+	lengthBytes = 8
+	listOfOne   = 0x91
+	mapOfOne    = 0x81
+)
+
+// note is about a part of a value, or about parts within it. Pointers and interfaces are no parts of their
+// own. A restore skips a note whose step leads nowhere, so a later release can add other kinds of steps.
+type note struct {
+	_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads the tag.
+	// Step leads to the part: the name of a field in the image, an index, or a mark and the encoded key.
+	Step   string
+	Zone   *zone // The part is a time with this zone.
+	Within []note
+}
+
+func (n *note) isEmpty() bool { return n.Zone == nil && n.Within == nil }
+
+// add appends the note of a part, unless it has nothing to tell.
+func (n *note) add(step string, part note) {
+	if part.Step = step; !part.isEmpty() {
+		n.Within = append(n.Within, part)
+	}
+}
+
+// encodeNotes returns the trailer, or nil if there is nothing to tell.
+func (t *table) encodeNotes() ([]byte, error) {
+	times := newZones()
+	times.changed = t.checker.changed
+	list := bytes.NewBuffer(append(make([]byte, lengthBytes), notesFormat))
+	e := newEncoder(list)
+	var last []byte
+	next := 0
+	err := t.at.try(func() error { // The encoding of a key may panic.
+		for i, row := range t.order {
+			var found note
+			if t.checker.zoned || len(times.changed) > 0 {
+				times.forget()
+				found = times.find(t.values.Index(row), false)
+			}
+			if i == 0 {
+				t.checker.describe(t.of, &found)
+			}
+			if found.isEmpty() {
+				continue
+			}
+			_ = e.EncodeInt(int64(i - next)) // A buffer never fails.
+			from := list.Len()
+			_ = e.Encode(new(found))
+			if encoded := list.Bytes()[from:]; bytes.Equal(encoded, last) {
+				list.Truncate(from)
+				list.WriteString(encodedNil)
+			} else {
+				last = encoded
+			}
+			next = i + 1
+		}
+		return nil
+	})
+	if times.err != nil {
+		return nil, fmt.Errorf("machine: a snapshot cannot store %s: %w",
+			cmp.Or(times.failed, t.at.name), times.err)
+	}
+	if err != nil || next == 0 {
+		return nil, err
+	}
+	binary.BigEndian.PutUint64(list.Bytes(), uint64(list.Len()-lengthBytes))
+	return list.Bytes(), nil
+}
+
+// restoreNotes applies the notes to the entries, whose keys are in the order of the image.
+func (f *fit) restoreNotes(m, keys reflect.Value, notes []byte) error {
+	unread := bytes.NewReader(notes)
+	d := msgpack.NewDecoder(unread)
+	format, err := d.DecodeInt()
+	if err != nil {
+		return err
+	}
+	if format != notesFormat {
+		return fmt.Errorf("they have format %d: expected %d: run the build that has written them",
+			format, notesFormat)
+	}
+	times := newZones()
+	var last note
+	for next := 0; unread.Len() > 0 && times.err == nil; next++ {
+		var gap int
+		var changed *note
+		if err := d.DecodeMulti(&gap, &changed); err != nil {
+			return err
+		}
+		if left := keys.Len() - next; gap < 0 || gap >= left {
+			return fmt.Errorf("they skip %d entries, and only %d are left", gap, left)
+		}
+		if changed != nil {
+			last = *changed
+		}
+		if next += gap; next == 0 {
+			times.err = f.readDescription(m.Type(), last)
+		}
+		if value := m.MapIndex(keys.Index(next)); value.IsValid() { // No lookup finds NaN.
+			m.SetMapIndex(keys.Index(next), times.with(value, last))
+		}
+	}
+	return times.err
+}
+
+// readTrailer returns the notes that follow the entries, and takes no further byte.
+func readTrailer(r io.Reader) ([]byte, error) {
+	var n int64
+	if err := binary.Read(r, binary.BigEndian, &n); err != nil {
+		return nil, err
+	}
+	var notes bytes.Buffer
+	_, err := io.CopyN(&notes, r, n)
+	return notes.Bytes(), err
+}
+
+// readCarriers returns the notes, and how many real entries follow.
+func readCarriers(r source, key reflect.Type, entries int) (notes []byte, left int, err error) {
+	d := msgpack.NewDecoder(r)
+	for left = entries - 1; left >= 0; left-- {
+		var value msgpack.RawMessage
+		if err := cmp.Or(decodeInto(d, reflect.New(key).Interface()), d.Decode(&value)); err != nil {
+			return nil, 0, err
+		}
+		piece, err := pieceOf(value)
+		if notes = append(notes, piece...); err != nil || len(notes) < lengthBytes {
+			return nil, 0, cmp.Or(err, io.ErrUnexpectedEOF)
+		}
+		if n := binary.BigEndian.Uint64(notes); n <= uint64(len(notes)-lengthBytes) {
+			return notes[lengthBytes:][:n], left, nil
+		}
+	}
+	return nil, 0, io.ErrUnexpectedEOF
+}
+
+func pieceOf(value []byte) ([]byte, error) {
+	unread := bytes.NewReader(value)
+	d := msgpack.NewDecoder(unread)
+	for {
+		code, err := d.PeekCode()
+		switch {
+		case err != nil:
+		case msgpcode.IsExt(code):
+			_, n, err := d.DecodeExtHeader()
+			if err != nil {
+				return nil, err
+			}
+			return io.ReadAll(io.LimitReader(unread, int64(n)))
+		case code == listOfOne, code == mapOfOne:
+			_, err = unread.ReadByte()
+		default:
+			err = d.Skip()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}
