@@ -30,12 +30,12 @@ type fit struct {
 	within  string                  // The field that second reads.
 	last    string                  // The last field that second has begun.
 	name    []byte                  // The last name of a field.
-	unused  []string                // The optional fields that the writer had, and that were empty everywhere.
+	unused  []string                // The optional fields that the writer had, and never used.
 	filled  map[storedField]content // What the names without a field hold in the present map.
 	lost    []storedField           // Those that had values in the earlier maps.
 	cut     error                   // The first value that does not fit.
 	trusted bool                    // The writer had the present types, so no entry needs a second look.
-	unknown bool                    // The second look at some entry has failed, so it may have misread a name.
+	unknown bool                    // A second look has failed, so it may have misread a name.
 }
 
 func newFit(r source) *fit {
