@@ -15,18 +15,7 @@ import (
 type peer struct{}
 
 // Open implements tables.Peer.
-func (p peer) Open(ctx context.Context, l tables.Layout, t tables.Timing) (c tables.Cluster, err error) {
-	g, err := p.OpenPlaces(ctx, l.Places(), t)
-	if err != nil {
-		return c, err
-	}
-	return tables.Cluster{
-		Links: g.Links, Clients: [tables.Regions]tables.Client(g.Clients), Close: g.Close,
-	}, nil
-}
-
-// OpenPlaces implements tables.PlacesPeer.
-func (peer) OpenPlaces(ctx context.Context, p tables.Places, t tables.Timing) (all tables.Group, err error) {
+func (peer) Open(ctx context.Context, p tables.Places, t tables.Timing) (all tables.Group, err error) {
 	g, err := open(ctx, p, t, true)
 	if err != nil {
 		return all, err

@@ -5,10 +5,8 @@ import (
 	"errors"
 	"math/rand/v2"
 	"strings"
-	"sync"
 	"time"
 
-	"github.com/HdrHistogram/hdrhistogram-go"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 
@@ -25,9 +23,9 @@ type store struct {
 // OpenStore implements tables.Peer. As in `paxon kv`, no link lies between the members. Etcd has its default
 // time-outs.
 func (peer) OpenStore(ctx context.Context, dir string) (tables.Store, error) {
-	here := tables.Layout{Dir: dir, RoundTrip: func(int, int) time.Duration { return 0 }}
+	here := tables.Places{Dir: dir, Region: make([]int, tables.Regions)}
 	timing := tables.Timing{Heartbeat: 100 * time.Millisecond, Election: time.Second}
-	g, err := open(ctx, here.Places(), timing, false)
+	g, err := open(ctx, here, timing, false)
 	if err != nil {
 		return nil, err
 	}
@@ -80,35 +78,16 @@ func (s *store) Load(ctx context.Context, l tables.Load) (speed tables.Speed, er
 		}
 		return tables.Drive(ctx, l, clients)
 	}
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	begin := time.Now().Add(l.WarmUp)
-	end := begin.Add(l.Duration)
-	all, counted := histogram(), 0
-	var mu sync.Mutex
-	var group sync.WaitGroup
-	for n := range l.Clients {
-		group.Go(func() {
-			own, answers, failed := loop(ctx, connections[n%len(connections)], l, s.value, begin, end)
-			mu.Lock()
-			defer mu.Unlock()
-			all.Merge(own)
-			counted += answers
-			if failed != nil {
-				err = errors.Join(err, failed)
-				stop()
-			}
-		})
-	}
-	group.Wait()
-	quantile := func(percent float64) float64 { return float64(all.ValueAtQuantile(percent)) / 1e6 }
-	return tables.Speed{
-		PerSecond: float64(counted) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
-	}, err
+	return tables.Loop(ctx, l, func(ctx context.Context, client int) (err error) {
+		c, key := connections[client%len(connections)], tables.KeyOf(rand.Uint64N(uint64(l.Keys)))
+		if l.Write {
+			_, err = c.Put(ctx, key, s.value)
+		} else {
+			_, err = c.Get(ctx, key)
+		}
+		return err
+	})
 }
-
-// histogram is for latencies in nanoseconds, up to a minute, in three digits.
-func histogram() *hdrhistogram.Histogram { return hdrhistogram.New(1, int64(time.Minute), 3) }
 
 // connect makes the connections of a load. The clients of one share it.
 func (s *store) connect(l tables.Load) (all []*clientv3.Client, err error) {
@@ -124,38 +103,6 @@ func (s *store) connect(l tables.Load) (all []*clientv3.Client, err error) {
 		all = append(all, c)
 	}
 	return all, nil
-}
-
-// loop is a client that runs until end. It returns the latencies of the operations that end after begin,
-// also of the one in flight at the end. The count is of those that end in time.
-func loop(
-	ctx context.Context, c *clientv3.Client, l tables.Load, value string, begin, end time.Time,
-) (h *hdrhistogram.Histogram, counted int, err error) {
-	h = histogram()
-	for {
-		asked := time.Now()
-		if asked.After(end) {
-			return h, counted, nil
-		}
-		if l.Write {
-			_, err = c.Put(ctx, tables.KeyOf(rand.Uint64N(uint64(l.Keys))), value)
-		} else {
-			_, err = c.Get(ctx, tables.KeyOf(rand.Uint64N(uint64(l.Keys))))
-		}
-		if err != nil {
-			return h, counted, err
-		}
-		now := time.Now()
-		if !now.After(begin) {
-			continue
-		}
-		if !now.After(end) {
-			counted++
-		}
-		if err := h.RecordValue(int64(now.Sub(asked))); err != nil {
-			return h, counted, err
-		}
-	}
 }
 
 // records is a connection that clients of a workload share.

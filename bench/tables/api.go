@@ -56,25 +56,20 @@ func (r *runner) api(ctx context.Context, measure measurer) (Result, error) {
 	for _, row := range rows {
 		t.Rows = append(t.Rows, emptyRow(row.String(), t))
 	}
-	for range r.Repeat {
-		var engine bench.Repetition
-		for i, row := range rows {
-			r.progress(row.String())
-			config := r.benchOf(clusterRow{processes: 3}, bench.AtLeader, row.inFlight)
-			if row.route != "" {
-				config.Settings[0].System = row.route.Name()
-				// A route shows no instances, so it gets the time that the engine's first window took.
-				config.WarmUp += time.Duration(engine.ExtraWarmUp * float64(time.Second))
-			}
-			m, err := measure(ctx, config, "")
-			if err != nil {
-				return Result{}, fmt.Errorf("%v: %w", row, err)
-			}
-			if row.route == "" {
-				engine = m
-			}
-			t.Rows[i].add(m.PerSecond, m.P50*1e3, m.P99*1e3, m.CPU, 100*m.PerSecond/engine.PerSecond)
+	var engine bench.Repetition
+	err := r.fill(t.Rows, r.Repeat, func(i, _ int) ([]float64, error) {
+		row := rows[i]
+		config := r.benchOf(clusterRow{processes: 3}, bench.AtLeader, row.inFlight)
+		if row.route != "" {
+			config.Settings[0].System = row.route.Name()
+			// A route shows no instances, so it gets the time that the engine's first window took.
+			config.WarmUp += time.Duration(engine.ExtraWarmUp * float64(time.Second))
 		}
-	}
-	return Result{Tables: []Table{t}}, nil
+		m, err := measure(ctx, config, "")
+		if row.route == "" {
+			engine = m
+		}
+		return append(speedAndCost(m), 100*m.PerSecond/engine.PerSecond), err
+	})
+	return Result{Tables: []Table{t}}, err
 }

@@ -2,120 +2,40 @@ package tables
 
 import (
 	"context"
-	"errors"
+	"encoding/binary"
 	"fmt"
-	"io"
-	"path/filepath"
+	"sync"
 	"time"
 
-	"github.com/sirupsen/logrus"
-
-	"paxon/internal/ports"
-	"paxon/internal/wait"
+	"paxon/bench"
 	"paxon/node"
-	"paxon/node/storage"
-	"paxon/process"
-	"paxon/seasons"
 )
 
-// Addresses returns free addresses on this machine, outside the range of ports for outgoing connections.
-func Addresses(count int) ([]string, error) { return ports.Free(count) }
-
-// place is where the processes of a cluster listen and, from each, where the others are.
-type place struct {
-	listens []string
-	peers   [][]string
+// openBroadcast opens a real process of a composition. It is ready once it follows the first process.
+func openBroadcast(config node.Config) (member, error) {
+	c, key := &counters{}, uint64(config.Process)
+	config.Deliver = func(d node.Delivery) { c.Apply(d.Payload) }
+	n, err := node.Open(config)
+	return member{
+		Closer: n,
+		round:  func(ctx context.Context) error { return roundOf(ctx, n, c, key) },
+		ready: func(ctx context.Context) error {
+			return await(ctx, "the lead of process 1", func(ctx context.Context) (bool, error) {
+				s, err := n.Status(ctx)
+				return err == nil && s.Leader == 1, err
+			})
+		},
+	}, err
 }
 
-// linked returns a cluster with its links, whose processes are not open yet. Each process that is opened
-// must be passed to opened, so that Close closes it. After an error there is nothing to close.
-func linked(places Places) (g Group, at place, opened func(io.Closer), err error) {
-	g.Links = NewLinks()
-	var all []io.Closer
-	g.Close = func() error {
-		var failed error
-		for _, o := range all {
-			if err := o.Close(); !errors.Is(err, node.ErrClosed) {
-				failed = errors.Join(failed, err)
-			}
-		}
-		g.Links.Close()
-		return failed
-	}
-	if at.listens, err = Addresses(len(places.Region)); err == nil {
-		at.peers, err = g.Links.among(places, at.listens)
-	}
-	if err != nil {
-		return g, at, nil, errors.Join(err, g.Close())
-	}
-	return g, at, func(o io.Closer) { all = append(all, o) }, nil
-}
+// startTime bounds how long a cluster or a store takes until it serves.
+const startTime = 30 * time.Second
 
-// openBroadcast opens a real cluster of a composition. Its leader is the first process.
-func openBroadcast(
-	ctx context.Context, v seasons.Variant, options seasons.Options, places Places,
-) (Group, error) {
-	g, at, opened, err := linked(places)
-	if err != nil {
-		return g, err
-	}
-	var nodes []*node.Node
-	for i := range places.Region {
-		counters := &counters{}
-		n, err := node.Open(
-			broadcastConfig(i, &v, &options, places, at.listens[i], at.peers[i], counters))
-		if err != nil {
-			return g, errors.Join(err, g.Close())
-		}
-		opened(n)
-		nodes = append(nodes, n)
-		g.Clients = append(g.Clients, func(ctx context.Context) error {
-			return roundOf(ctx, n, counters, uint64(i))
-		})
-	}
-	if err := untilLed(ctx, nodes); err != nil {
-		return g, errors.Join(err, g.Close())
-	}
-	return g, nil
-}
-
-func broadcastConfig(
-	i int, v *seasons.Variant, o *seasons.Options, places Places, listen string, peers []string, c *counters,
-) node.Config {
-	log := logrus.New()
-	log.SetLevel(logrus.ErrorLevel)
-	config := node.Config{
-		Cluster: "tables", Process: process.ID(i + 1), Composition: v,
-		Dir: filepath.Join(places.Dir, process.ID(i+1).String()), Peers: map[process.ID]string{},
-		Listen: listen, Options: o, Storage: storage.Options{}, Logger: log,
-		Deliver: func(d node.Delivery) { c.Apply(d.Payload) },
-	}
-	for j, address := range peers {
-		config.Peers[process.ID(j+1)] = address
-	}
-	return config
-}
-
-// untilLed waits until all follow the first process.
-func untilLed(ctx context.Context, nodes []*node.Node) error {
-	const most = 30 * time.Second
-	ctx, stop := context.WithTimeoutCause(ctx, most, errors.New("process 1 does not lead"))
+// await is bench.Until, for startTime at most.
+func await(ctx context.Context, what string, ask func(context.Context) (bool, error)) error {
+	ctx, stop := context.WithTimeoutCause(ctx, startTime, fmt.Errorf("expected it within %v", startTime))
 	defer stop()
-	for _, n := range nodes {
-		for {
-			s, err := n.Status(ctx)
-			if err != nil {
-				return err
-			}
-			if s.Leader == 1 {
-				break
-			}
-			if err := wait.For(ctx, 10*time.Millisecond); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	return bench.Until(ctx, what, func() (bool, error) { return ask(ctx) })
 }
 
 // roundOf reads through the log, and writes one more if nobody else has written.
@@ -131,4 +51,32 @@ func roundOf(ctx context.Context, n *node.Node, c *counters, key uint64) error {
 		return fmt.Errorf("tables: the counter is %d: expected %d, because nobody else writes it", is, was+1)
 	}
 	return nil
+}
+
+// counters are the state that commands in total order change: the same at all processes. It is safe for
+// concurrent use.
+type counters struct{ values sync.Map }
+
+// readCommand returns a command that changes nothing, and only has its place in the order. Once it is
+// applied, the counters have the value that was read.
+func readCommand(key uint64) []byte { return binary.BigEndian.AppendUint64(nil, key) }
+
+// setCommand returns a command that sets a counter if it still has an expected value.
+func setCommand(key, was, is uint64) []byte {
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(readCommand(key), was), is)
+}
+
+// Apply applies a command. One goroutine calls it.
+func (c *counters) Apply(command []byte) {
+	var set struct{ Key, Was, Is uint64 }
+	if _, err := binary.Decode(command, binary.BigEndian, &set); err == nil && c.Value(set.Key) == set.Was {
+		c.values.Store(set.Key, set.Is)
+	}
+}
+
+// Value returns the value of a counter, which begins at 0.
+func (c *counters) Value(key uint64) uint64 {
+	stored, _ := c.values.Load(key)
+	value, _ := stored.(uint64)
+	return value
 }

@@ -85,26 +85,20 @@ func (r *runner) byzantineCosts(ctx context.Context, measure measurer) (Table, e
 			t.Rows = append(t.Rows, emptyRow(fmt.Sprintf("%d in flight, %v", load, c), t))
 		}
 	}
-	for range r.Repeat {
-		for n, load := range inFlight() {
-			rows := t.Rows[n*len(clusters):]
-			var round []bench.Repetition
-			for i, c := range clusters {
-				r.progress(rows[i].Name)
-				m, err := measure(ctx, r.benchOf(c, bench.AtLeader, load), "")
-				if err != nil {
-					return t, fmt.Errorf("%s: %w", rows[i].Name, err)
-				}
-				round = append(round, m)
-			}
-			for i, m := range round {
-				values := []float64{m.PerSecond, m.P50 * 1e3, m.P99 * 1e3, m.CPU}
-				for _, baseline := range round[:baselines] {
-					values = append(values, 100*m.PerSecond/baseline.PerSecond)
-				}
-				rows[i].add(values...)
-			}
+	n := len(clusters)
+	err := r.fill(t.Rows, r.Repeat, func(i, _ int) ([]float64, error) {
+		m, err := measure(ctx, r.benchOf(clusters[i%n], bench.AtLeader, inFlight()[i/n]), "")
+		return speedAndCost(m), err
+	})
+	for i, row := range t.Rows {
+		for b, baseline := range t.Rows[i-i%n:][:baselines] {
+			row.Cells[len(row.Cells)-baselines+b] = row.Cells[0].over(baseline.Cells[0], 100)
 		}
 	}
-	return t, nil
+	return t, err
+}
+
+// speedAndCost are the values of the first columns of this table, and of the table api.
+func speedAndCost(m bench.Repetition) []float64 {
+	return []float64{m.PerSecond, m.P50 * 1e3, m.P99 * 1e3, m.CPU}
 }

@@ -1,80 +1,79 @@
 package tables
 
 import (
+	"cmp"
 	"context"
-	"errors"
+	"encoding/binary"
 	"fmt"
-	"path/filepath"
-
-	"github.com/sirupsen/logrus"
 
 	"paxon/caspaxos"
 	"paxon/node"
 	"paxon/process"
 )
 
-// openCASPaxos opens a real cluster of CASPaxos. In one says that the loop is a single change.
-func openCASPaxos(
-	ctx context.Context, options caspaxos.Options, places Places, inOne bool,
-) (Group, error) {
-	g, at, opened, err := linked(places)
-	if err != nil {
-		return g, err
-	}
-	log := logrus.New()
-	log.SetLevel(logrus.ErrorLevel)
-	for i := range places.Region {
-		p := process.ID(i + 1)
-		config := node.RegistersConfig{
-			Cluster: "tables", Process: p, Dir: filepath.Join(places.Dir, p.String()),
-			Peers: map[process.ID]string{}, Listen: at.listens[i], Options: &options, Logger: log,
-		}
-		for j, address := range at.peers[i] {
-			config.Peers[process.ID(j+1)] = address
-		}
-		r, err := node.OpenRegisters(config)
-		if err != nil {
-			return g, errors.Join(err, g.Close())
-		}
-		opened(r)
-		loop := func(ctx context.Context) error { return readAndSet(ctx, r, keyOf(p)) }
-		if inOne {
-			loop = func(ctx context.Context) error { return addOne(ctx, r, keyOf(p)) }
-		}
-		g.Clients = append(g.Clients, loop)
-	}
-	// A first change of each, so that all are connected.
-	for _, client := range g.Clients {
-		if err := client(ctx); err != nil {
-			return g, errors.Join(err, g.Close())
-		}
-	}
-	return g, nil
+// adder is the loop of a client of CASPaxos, on real processes and on simulated ones.
+type adder struct {
+	key   string
+	inOne bool            // A round is a single change.
+	read  *caspaxos.State // Nil unless the read of this round is done.
 }
 
-// readAndSet reads, and writes one more if nobody else has written.
-func readAndSet(ctx context.Context, r *node.Registers, key string) error {
-	s, err := r.Read(ctx, key)
-	if err != nil {
-		return err
-	}
-	o, err := r.Change(ctx, key, caspaxos.CompareAndSet{Version: s.Version, Value: more(s.Value)})
-	if err == nil && o.Result != true {
-		err = fmt.Errorf("tables: %q is at version %d: expected %d, because nobody else writes it",
-			key, o.State.Version, s.Version)
-	}
-	return err
+func (c contender) adderAt(p process.ID) *adder {
+	return &adder{key: fmt.Sprintf("counter %d", p), inOne: c.inOne}
 }
 
-// addOne adds one in a single change.
-func addOne(ctx context.Context, r *node.Registers, key string) error {
-	_, err := r.Change(ctx, key, addition())
-	return err
+// next returns the next change. A read is nil, and a write adds one if nobody else has written.
+func (a *adder) next() caspaxos.Change {
+	switch {
+	case a.inOne:
+		return caspaxos.Func(func(s caspaxos.State) caspaxos.Next {
+			return caspaxos.Next{Changes: true, Exists: true, Value: more(s.Value)}
+		})
+	case a.read != nil:
+		return caspaxos.CompareAndSet{Version: a.read.Version, Value: more(a.read.Value)}
+	}
+	return nil
 }
 
-// addition is the change of a counter to one more.
-func addition() caspaxos.Change {
-	return caspaxos.Func(func(s caspaxos.State) caspaxos.Next {
-		return caspaxos.Next{Changes: true, Exists: true, Value: more(s.Value)}
+// take takes the outcome of that change.
+func (a *adder) take(o caspaxos.Outcome) error {
+	switch {
+	case o.Status != caspaxos.Done:
+		return fmt.Errorf("tables: a change of %q ended with status %d: expected that it is done",
+			a.key, o.Status)
+	case a.read == nil:
+		a.read = &o.State
+	case !a.inOne && o.Result != true:
+		return fmt.Errorf("tables: %q is at version %d: expected %d, because nobody else writes it",
+			a.key, o.State.Version, a.read.Version)
+	default:
+		a.read = nil
+	}
+	return nil
+}
+
+// more is the value of a counter that counted one more.
+func more(value []byte) []byte {
+	n, _ := binary.Uvarint(value) // 0 where there is none.
+	return binary.AppendUvarint(nil, n+1)
+}
+
+// openChanges opens a real process of CASPaxos. It is ready after a first round, which connects it.
+func (c contender) openChanges(at node.Config) (member, error) {
+	r, err := node.OpenRegisters(node.RegistersConfig{
+		Cluster: at.Cluster, Process: at.Process, Dir: at.Dir, Peers: at.Peers, Listen: at.Listen,
+		Log: at.Log, Options: c.changes,
 	})
+	a := c.adderAt(at.Process)
+	round := func(ctx context.Context) error {
+		a.read = nil // An interrupted round may have left it.
+		for range c.steps() {
+			o, err := r.Change(ctx, a.key, a.next())
+			if err = cmp.Or(err, a.take(o)); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	return member{r, round, round}, err
 }

@@ -136,10 +136,10 @@ func claimsOfIsolation(rows []Row) []expected.Verdict {
 		OK:       apart([]float64{changes[0], changes[0], changes[0]}, changes) <= expected.Tolerance,
 	}}
 	for _, l := range allLed() {
-		waits := medians(rows, l.name())
+		waits := medians(rows, l.name)
 		usual, longest := waits[0], waits[len(waits)-1]
 		v := expected.Verdict{
-			Claim:    l.name() + ": clients wait for a new leader",
+			Claim:    l.name + ": clients wait for a new leader",
 			Expected: "10 times as long as without an isolated process, or longer",
 			Came:     fmt.Sprintf("%v ms", waits), OK: longest >= 10*usual,
 		}

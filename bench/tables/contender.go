@@ -1,89 +1,70 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"paxon/caspaxos"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
-// contender is a real system of processes that clients go round their loops at. It has three processes when
-// one of them is isolated.
+// contender is a system whose clients go round their loops: a broadcast, CASPaxos or etcd.
 type contender struct {
-	name        string
-	leads       bool // A process leads.
-	latencies   func(ctx context.Context, region []int, dir string) ([]time.Duration, error)
-	unavailable func(ctx context.Context, i isolation, dir string) (time.Duration, error)
+	name string
+
+	variant string // Of a broadcast, and otherwise "".
+	options seasons.Options
+
+	changes *caspaxos.Options // Of CASPaxos, and otherwise nil.
+	inOne   bool              // A round of its loop is a single change.
+	// promised is for how many more registers its process 1 has the promises, if it is simulated.
+	promised int
+
+	timing *Timing // Of etcd, and otherwise nil.
 }
 
-// opened is a contender of clusters in this process.
-func (r *runner) opened(
-	name string, leads bool, open func(ctx context.Context, p Places) (Group, error),
-) contender {
-	with := func(ctx context.Context, p Places, do func(Group) error) error {
-		g, err := open(ctx, p)
+// looping is a cluster with a client beside each process.
+type looping interface {
+	// latencies runs the loops of all clients at once, and returns the mean time of a round for each.
+	latencies(ctx context.Context, t Times) ([]time.Duration, error)
+	// unavailable isolates a process. It returns the longest time that a client at another process waited
+	// for a round of its loop from then on.
+	unavailable(ctx context.Context, i isolation) (time.Duration, error)
+}
+
+// on has something done on a new cluster of a contender, which is Simulated or on this Machine.
+func (r *runner) on(ctx context.Context, from Source, c contender, p Places, do func(looping) error) error {
+	v, err := r.Catalog.ByName(cmp.Or(c.variant, catalog.Default))
+	if err != nil {
+		return err
+	}
+	if from == Simulated {
+		s, err := c.simulate(ctx, v, p)
 		if err != nil {
 			return err
 		}
-		return errors.Join(do(g), g.Close())
+		return do(s)
 	}
-	return contender{
-		name: name, leads: leads,
-		latencies: func(ctx context.Context, region []int, dir string) (mean []time.Duration, err error) {
-			err = with(ctx, r.places(region, dir), func(g Group) (err error) {
-				mean, err = g.latencies(ctx, r.Times)
-				return err
-			})
-			return mean, err
-		},
-		unavailable: func(ctx context.Context, i isolation, dir string) (longest time.Duration, err error) {
-			err = with(ctx, layoutOf(nil, 0, dir).Places(), func(g Group) (err error) {
-				longest, err = g.cluster().unavailable(ctx, i)
-				return err
-			})
-			return longest, err
-		},
-	}
-}
-
-// broadcast is a composition of Paxon's.
-func (r *runner) broadcast(name, variant string, o seasons.Options) contender {
-	return r.opened(name, true, func(ctx context.Context, p Places) (Group, error) {
-		v, err := r.Catalog.ByName(variant)
-		if err != nil {
-			return Group{}, err
+	return r.in(func(dir string) error {
+		p.Dir = dir
+		if c.timing != nil {
+			return do(remoteCluster{r.etcd, p, c.timing})
 		}
-		return openBroadcast(ctx, v, o, p)
+		g, err := c.open(ctx, v, p)
+		if err == nil {
+			err = do(g)
+		}
+		return errors.Join(err, g.Close())
 	})
 }
 
-// changes is CASPaxos. In one says that the loop is a single change.
-func (r *runner) changes(name string, o caspaxos.Options, inOne bool) contender {
-	return r.opened(name, false, func(ctx context.Context, p Places) (Group, error) {
-		return openCASPaxos(ctx, o, p, inOne)
-	})
-}
-
-// program is etcd with some times.
-func (r *runner) program(name string, t Timing) contender {
-	return contender{
-		name: name, leads: true,
-		latencies: func(_ context.Context, region []int, dir string) (mean []time.Duration, err error) {
-			o := order{Do: doLatencies, Dir: dir, Timing: &t, Times: &r.Times}
-			if r.own() {
-				o.Between = betweenAll(r.places(region, dir))
-				a, err := r.etcd.ask(o)
-				return a.Means, err
-			}
-			o.Region, o.Scale = (*[Regions]int)(region), r.Scale
-			a, err := r.etcd.ask(o)
-			return a.Mean[:], err
-		},
-		unavailable: func(_ context.Context, i isolation, dir string) (time.Duration, error) {
-			a, err := r.etcd.ask(order{Do: doIsolate, Dir: dir, Timing: &t, Isolation: &i})
-			return a.Longest, err
-		},
+// steps is how many requests a round of the loop has: a read and a write, or a single change.
+func (c contender) steps() int {
+	if c.inOne {
+		return 1
 	}
+	return 2
 }

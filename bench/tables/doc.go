@@ -2,7 +2,7 @@
 // that clients of Redis can use.
 //
 //	Implements   Table, Run; Check: the claims of the paper, on what is simulated
-//	Uses         caspaxos and compositions on package sim, in virtual time; the real host behind
+//	Uses         caspaxos and compositions on the model, in virtual time; the real host behind
 //	             Links; redis-benchmark; a program that runs etcd (bench/etcd)
 //	Requests     Run(ctx, config)
 //	Indications  a Result for each table, as soon as it is complete

@@ -3,13 +3,14 @@ package tables
 import (
 	"context"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
+	"golang.org/x/sync/errgroup"
 
 	"paxon/bench/internal/keys"
 )
@@ -42,42 +43,60 @@ type driver struct {
 }
 
 // Drive runs the workload of a load, with one client for each of clients. It then checks what they have
-// read: see check. The error wraps a *staleError if a store has answered what it must not.
-func Drive(ctx context.Context, l Load, clients []Records) (speed Speed, err error) {
+// read: see check. The error tells if a store has answered what it must not.
+func Drive(ctx context.Context, l Load, clients []Records) (Speed, error) {
 	d := &driver{
 		load: l, mix: workloadOf(l.Workload), run: rand.Uint64() | 1, begun: time.Now(),
 		next: uint64(l.Keys), count: uint64(l.Keys), added: map[uint64]bool{},
 		chooser: keys.NewChooser(l.Distribution, l.Keys),
 	}
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
 	all := make([]driven, len(clients))
-	var group sync.WaitGroup
 	for i, c := range clients {
-		all[i] = driven{
-			driver: d, records: c, client: i, chooser: d.chooser, times: newHistogram(),
-			value: make([]byte, l.Size),
-		}
-		group.Go(func() {
-			if all[i].failed = all[i].loop(ctx); all[i].failed != nil {
-				stop()
-			}
-		})
+		all[i] = driven{driver: d, records: c, client: i, chooser: d.chooser, value: make([]byte, l.Size)}
 	}
-	group.Wait()
-	times, counted := newHistogram(), 0
-	for i := range all {
-		counted += all[i].counted
-		times.Merge(all[i].times)
-		err = errors.Join(err, all[i].failed)
-	}
+	l.Clients = len(clients)
+	speed, err := Loop(ctx, l, func(ctx context.Context, i int) error { return all[i].operate(ctx) })
 	if err == nil {
 		err = check(d.run, all)
 	}
-	quantile := func(percent float64) float64 { return float64(times.ValueAtQuantile(percent)) / 1e6 }
-	return Speed{
-		PerSecond: float64(counted) / l.Duration.Seconds(), P50: quantile(50), P99: quantile(99),
-	}, err
+	return speed, err
+}
+
+// Loop has each client of a load make one operation after the other, until the time is over. Operations that
+// end after the warm-up have their latency counted, also those in flight at the end.
+func Loop(ctx context.Context, l Load, operate func(ctx context.Context, client int) error) (Speed, error) {
+	latencies := make([]*hdrhistogram.Histogram, l.Clients)
+	var counted atomic.Int64
+	begin := time.Now().Add(l.WarmUp)
+	end := begin.Add(l.Duration)
+	group, ctx := errgroup.WithContext(ctx)
+	for client := range latencies {
+		latencies[client] = newHistogram()
+		group.Go(func() error {
+			for asked := time.Now(); !asked.After(end) && ctx.Err() == nil; asked = time.Now() {
+				if err := operate(ctx, client); err != nil {
+					return err
+				}
+				now := time.Now()
+				if !now.After(begin) {
+					continue
+				}
+				if !now.After(end) {
+					counted.Add(1)
+				}
+				if err := latencies[client].RecordValue(int64(now.Sub(asked))); err != nil {
+					return err
+				}
+			}
+			return ctx.Err()
+		})
+	}
+	err, all := group.Wait(), newHistogram()
+	for _, h := range latencies {
+		all.Merge(h)
+	}
+	quantile := func(percent float64) float64 { return float64(all.ValueAtQuantile(percent)) / 1e6 }
+	return Speed{float64(counted.Load()) / l.Duration.Seconds(), quantile(50), quantile(99)}, err
 }
 
 // newHistogram is for latencies in nanoseconds, up to a minute, in three digits.
@@ -90,34 +109,7 @@ type driven struct {
 	client  int
 	chooser keys.Chooser
 	value   []byte
-	times   *hdrhistogram.Histogram
-	counted int // Operations that ended in the measured time.
 	events  []event
-	failed  error
-}
-
-// loop makes operations until the time is over. Those that end after the warm-up have their latency
-// counted, also the one in flight at the end.
-func (c *driven) loop(ctx context.Context) error {
-	for {
-		begun := time.Since(c.begun)
-		if begun > c.load.WarmUp+c.load.Duration || ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if err := c.operate(ctx); err != nil {
-			return err
-		}
-		ended := time.Since(c.begun)
-		if ended <= c.load.WarmUp {
-			continue
-		}
-		if ended <= c.load.WarmUp+c.load.Duration {
-			c.counted++
-		}
-		if err := c.times.RecordValue(int64(ended - begun)); err != nil {
-			return err
-		}
-	}
 }
 
 func (c *driven) operate(ctx context.Context) error {

@@ -76,21 +76,17 @@ func (r *runner) compareEngines(registers, ordered *rival) Table {
 	}
 	loads := r.engineLoads()
 	for _, clients := range r.Clients {
-		sets := ordered.speeds[point{loads[0].name, clients}]
 		for _, e := range loads {
 			at := point{e.name, clients}
-			row := emptyRow(count(clients)+", "+e.name, t)
-			for round, s := range ordered.speeds[at] {
-				other := registers.speeds[at][round].PerSecond
-				values := []float64{other, s.PerSecond, s.PerSecond / other}
-				if e.keys > 0 {
-					values = append(values, float64(e.keys)*s.PerSecond/sets[round].PerSecond)
-				}
-				row.add(values...)
+			if _, has := ordered.speeds[at]; !has {
+				continue
 			}
-			if len(ordered.speeds[at]) > 0 {
-				t.Rows = append(t.Rows, row)
+			theirs, ours := registers.speeds[at].Cells[0], ordered.speeds[at].Cells[0]
+			cells := []Cell{theirs, ours, ours.over(theirs, 1), {}}
+			if e.keys > 0 {
+				cells[3] = ours.over(ordered.speeds[point{loads[0].name, clients}].Cells[0], float64(e.keys))
 			}
+			t.Rows = append(t.Rows, Row{count(clients) + ", " + e.name, Machine, cells})
 		}
 	}
 	return t

@@ -26,7 +26,7 @@ func TestEngines(t *testing.T) {
 		{store: fixedSpeeds{speeds: map[string]float64{"set": 200, "get": 300, "mset": 120}}},
 	}
 	for _, v := range both {
-		v.speeds = map[point][]Speed{}
+		v.speeds = map[point]Row{}
 	}
 	require.NoError(t, r.engineRounds(t.Context(), both))
 	rows := map[string][]string{}

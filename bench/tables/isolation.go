@@ -8,7 +8,6 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/omega"
-	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 )
@@ -22,11 +21,6 @@ func isolatedNames() []string {
 
 // etcdTimes are etcd's own where it is not told otherwise.
 func etcdTimes() Timing { return Timing{Heartbeat: 100 * time.Millisecond, Election: time.Second} }
-
-// quicker are etcd's times as near to those of Paxon as they come.
-func quicker() Timing {
-	return Timing{Heartbeat: 50 * time.Millisecond, Election: 300 * time.Millisecond}
-}
 
 // byTimeout replaces a leader by its time-out alone, as the systems in the paper do.
 func byTimeout() seasons.Options {
@@ -42,28 +36,23 @@ func likeEtcd() seasons.Options {
 	return o
 }
 
-// led is a composition with a leader.
-type led struct {
-	variant string
-	options seasons.Options
-}
-
-func (l led) failsOver() bool { return l.options.Omega.Failover != omega.ByTimeout }
-
-func (l led) name() string {
-	if l.failsOver() {
-		return broadcastName(l.variant) + ", defaults"
-	}
-	return fmt.Sprintf("%s, time-out %v", broadcastName(l.variant), l.options.Omega.Timeout)
-}
+func (c contender) failsOver() bool { return c.options.Omega.Failover != omega.ByTimeout }
 
 // allLed are the compositions that stand beside CASPaxos.
-func allLed() []led {
-	all := []led{{catalog.Default, seasons.DefaultOptions()}}
-	for _, v := range variants() {
-		all = append(all, led{v, byTimeout()})
+func allLed() (all []contender) {
+	add := func(variant string, o seasons.Options) {
+		c := contender{name: broadcastName(variant) + ", defaults", variant: variant, options: o}
+		if !c.failsOver() {
+			c.name = fmt.Sprintf("%s, time-out %v", broadcastName(variant), o.Omega.Timeout)
+		}
+		all = append(all, c)
 	}
-	return append(all, led{catalog.Default, likeEtcd()})
+	add(catalog.Default, seasons.DefaultOptions())
+	for _, v := range variants() {
+		add(v, byTimeout())
+	}
+	add(catalog.Default, likeEtcd())
+	return all
 }
 
 // phases is at how many places between two heartbeats the isolation begins.
@@ -74,54 +63,56 @@ const promised = 100
 
 // SimulateIsolation returns the rows of §3.3 in virtual time.
 func SimulateIsolation() (rows []Row, err error) {
-	add := func(name string, fresh func() *simulation) error {
-		row := Row{Name: name, Source: Simulated}
+	return new(runner).isolations(context.Background(), Simulated)
+}
+
+// isolations measures all contenders in turn, with each process of the columns isolated.
+func (r *runner) isolations(ctx context.Context, from Source) (rows []Row, err error) {
+	changes := contender{name: "CASPaxos", changes: new(caspaxos.DefaultOptions()), promised: promised}
+	all := append([]contender{changes}, allLed()...)
+	if from == Machine && r.etcd != nil {
+		// These times of etcd are as near to those of Paxon as they come.
+		quicker := Timing{Heartbeat: 50 * time.Millisecond, Election: 300 * time.Millisecond}
+		for _, t := range []Timing{quicker, etcdTimes()} {
+			all = append(all, contender{name: fmt.Sprintf("etcd, time-out %v", t.Election), timing: &t})
+		}
+	}
+	for _, c := range all {
+		rows = append(rows, Row{c.name, from, make([]Cell, len(isolated()))})
+	}
+	rounds := r.Repeat
+	if from == Simulated {
+		rounds = phases
+	}
+	return rows, r.fill(rows, rounds, func(i, round int) (values []float64, err error) {
+		when := isolation{Before: r.After / 2, After: r.After}
+		if from == Simulated {
+			later := seasons.DefaultOptions().Omega.Interval * time.Duration(round) / phases
+			when = isolation{Before: steady + later, After: after}
+		}
 		for _, p := range isolated() {
-			var c Cell
-			for phase := range phases {
-				later := seasons.DefaultOptions().Omega.Interval * time.Duration(phase) / phases
-				longest, err := fresh().unavailable(process.ID(p+1), later)
-				if err != nil {
-					return fmt.Errorf("%s: %w", name, err)
-				}
-				c.Values = append(c.Values, milliseconds(longest))
+			when.Process = p
+			if err := r.on(ctx, from, all[i], beside(), func(l looping) error {
+				longest, err := l.unavailable(ctx, when)
+				values = append(values, milliseconds(longest))
+				return err
+			}); err != nil {
+				return nil, err
 			}
-			row.Cells = append(row.Cells, c)
 		}
-		rows = append(rows, row)
-		return nil
-	}
-	if err := add("CASPaxos", func() *simulation {
-		s := newCASPaxos(path{beside, paperDistances().placed(0)}, caspaxos.DefaultOptions(), false)
-		s.promise(promised)
-		return s
-	}); err != nil {
-		return nil, err
-	}
-	for _, l := range allLed() {
-		v, err := catalog.ByName(l.variant)
-		if err != nil {
-			return nil, err
-		}
-		if err := add(l.name(), func() *simulation {
-			return newBroadcast(v, path{beside, paperDistances().placed(0)}, l.options)
-		}); err != nil {
-			return nil, err
-		}
-	}
-	return rows, nil
+		return values, nil
+	})
 }
 
 // isolation is the table of §3.3.
 func (r *runner) isolation(ctx context.Context) (Result, error) {
-	r.progress("isolation, simulated")
-	simulated, err := SimulateIsolation()
+	simulated, err := r.isolations(ctx, Simulated)
 	if err != nil {
 		return Result{}, err
 	}
 	what := fmt.Sprintf("the longest wait for a round of the loop of a client at another process, with a "+
 		"round trip of %v; a heartbeat every %v; the paper asks not to compare systems by windows, which "+
-		"are a matter of configuration", beside(0, 1), seasons.DefaultOptions().Omega.Interval)
+		"are a matter of configuration", besideTrip, seasons.DefaultOptions().Omega.Interval)
 	virtual := Table{
 		Name: "isolation-simulated", Title: "The longest wait when a process is isolated", Unit: "ms",
 		Measures: "longest wait",
@@ -133,7 +124,7 @@ func (r *runner) isolation(ctx context.Context) (Result, error) {
 				promised),
 		},
 	}
-	measured, err := r.realIsolation(ctx)
+	measured, err := r.isolations(ctx, Machine)
 	if err != nil {
 		return Result{}, err
 	}
@@ -143,7 +134,7 @@ func (r *runner) isolation(ctx context.Context) (Result, error) {
 		Columns: isolatedNames(), Rows: slices.Concat(paperWindows(), measured),
 		Conditions: append(r.real(), what,
 			fmt.Sprintf("etcd's client asks again after %v, for a request may be lost with the leader",
-				layoutOf(nil, 0, "").Patience())),
+				beside().Patience())),
 	}
 	paper := paperWindows()[:2]
 	return Result{
@@ -153,38 +144,4 @@ func (r *runner) isolation(ctx context.Context) (Result, error) {
 			{here.Name, bars(here, slices.Concat(paper, measured))},
 		},
 	}, nil
-}
-
-// realIsolation measures all contenders in turn.
-func (r *runner) realIsolation(ctx context.Context) ([]Row, error) {
-	all := []contender{r.changes("CASPaxos", caspaxos.DefaultOptions(), false)}
-	for _, l := range allLed() {
-		all = append(all, r.broadcast(l.name(), l.variant, l.options))
-	}
-	if r.etcd != nil {
-		for _, t := range []Timing{quicker(), etcdTimes()} {
-			all = append(all, r.program(fmt.Sprintf("etcd, time-out %v", t.Election), t))
-		}
-	}
-	rows := make([]Row, len(all))
-	for i, c := range all {
-		rows[i] = Row{Name: c.name, Source: Machine, Cells: make([]Cell, len(isolated()))}
-	}
-	for range r.Repeat {
-		for i, c := range all {
-			for column, p := range isolated() {
-				r.progress(fmt.Sprintf("isolation: %s, %s", c.name, isolatedNames()[column]))
-				err := r.in(func(dir string) error {
-					longest, err := c.unavailable(ctx, isolation{p, r.After / 2, r.After}, dir)
-					cell := &rows[i].Cells[column]
-					cell.Values = append(cell.Values, milliseconds(longest))
-					return err
-				})
-				if err != nil {
-					return nil, fmt.Errorf("%s: %w", c.name, err)
-				}
-			}
-		}
-	}
-	return rows, nil
 }

@@ -59,7 +59,7 @@ type rival struct {
 	single bool // It has one member.
 	open   func(ctx context.Context, dir string) (Store, error)
 	store  Store
-	speeds map[point][]Speed // Of all rounds.
+	speeds map[point]Row // With the values of all rounds, in the first columnsOfStores.
 }
 
 // point is one load.
@@ -150,7 +150,10 @@ func (r *runner) measure(ctx context.Context, v *rival, name string, l Load) err
 		return fmt.Errorf("%s: %w", what, err)
 	}
 	at := point{name, l.Clients}
-	v.speeds[at] = append(v.speeds[at], s)
+	if _, has := v.speeds[at]; !has {
+		v.speeds[at] = Row{count(l.Clients) + ", " + v.name, Machine, make([]Cell, len(columnsOfStores()))}
+	}
+	v.speeds[at].add(s.PerSecond, s.P50, s.P99)
 	return nil
 }
 
@@ -171,25 +174,15 @@ func (r *runner) stores(p part, rivals []*rival) Table {
 	}
 	for _, clients := range r.Clients {
 		at := point{p.name(), clients}
-		first := rivals[0].speeds[at]
 		for _, v := range rivals {
-			speeds := v.speeds[at]
-			if len(speeds) == 0 {
+			row, has := v.speeds[at]
+			if !has {
 				continue
 			}
-			var perSecond, p50, p99, ratio Cell
-			for i, s := range speeds {
-				perSecond.Values = append(perSecond.Values, s.PerSecond)
-				p50.Values = append(p50.Values, s.P50)
-				p99.Values = append(p99.Values, s.P99)
-				if v != rivals[0] && i < len(first) && s.PerSecond > 0 {
-					ratio.Values = append(ratio.Values, first[i].PerSecond/s.PerSecond)
-				}
+			if v != rivals[0] {
+				row.Cells[3] = rivals[0].speeds[at].Cells[0].over(row.Cells[0], 1)
 			}
-			t.Rows = append(t.Rows, Row{
-				Name: fmt.Sprintf("%s, %s", count(clients), v.name), Source: Machine,
-				Cells: []Cell{perSecond, p50, p99, ratio},
-			})
+			t.Rows = append(t.Rows, row)
 		}
 	}
 	return t

@@ -2,70 +2,17 @@ package tables
 
 import (
 	"context"
-	"fmt"
+	"slices"
 	"time"
 
-	"paxon/seasons/catalog"
+	"paxon/caspaxos"
+	"paxon/retransmit"
+	"paxon/seasons"
 )
-
-// latencyRow puts the times of processes in regions into the order of the regions.
-func latencyRow(name string, from Source, region []int, rounds [][]time.Duration) Row {
-	row := Row{Name: name, Source: from, Cells: make([]Cell, len(region))}
-	for _, mean := range rounds {
-		for process, r := range region {
-			c := &row.Cells[r]
-			c.Values = append(c.Values, milliseconds(mean[process]))
-		}
-	}
-	return row
-}
 
 // SimulateLatencies returns the rows of §3.2 in virtual time.
 func SimulateLatencies() (rows []Row, err error) {
-	return simulateLatencies(paperDistances(), nil, variants(), func(string) {})
-}
-
-// simulateLatencies calls progress with the name of each row before it begins.
-func simulateLatencies(
-	d distances, of *catalog.Catalog, variants []string, progress func(string),
-) (rows []Row, err error) {
-	longest := d.Longest()
-	add := func(name string, region []int, s *simulation) error {
-		progress(name)
-		mean, err := s.latencies(longest)
-		if err != nil {
-			return fmt.Errorf("%s: %w", name, err)
-		}
-		rows = append(rows, latencyRow(name, Simulated, region, [][]time.Duration{mean}))
-		return nil
-	}
-	here := d.placed(0)
-	for _, c := range []struct {
-		name  string
-		inOne bool
-	}{{"CASPaxos", false}, {"CASPaxos, as one change", true}} {
-		s := newCASPaxos(path{d.RoundTrip, here}, wanCASPaxos(longest), c.inOne)
-		if err := add(c.name, here, s); err != nil {
-			return nil, err
-		}
-	}
-	for _, name := range variants {
-		v, err := of.ByName(name)
-		if err != nil {
-			return nil, err
-		}
-		for leader, place := range d.Names {
-			region := d.placed(leader)
-			s := newBroadcast(v, path{d.RoundTrip, region}, wanBroadcast(longest))
-			if err := add(ledAt(broadcastName(name), place), region, s); err != nil {
-				return nil, err
-			}
-			if now := s.leader(); now != 1 {
-				return nil, fmt.Errorf("%s: %v leads: expected that the first process does", name, now)
-			}
-		}
-	}
-	return rows, nil
+	return new(runner).latencies(context.Background(), Simulated)
 }
 
 // broadcastName is that of a composition in a table.
@@ -81,56 +28,63 @@ func (r *runner) tuned() Timing {
 	return Timing{Heartbeat: heartbeat, Election: 10 * heartbeat}
 }
 
-// realLatencies measures all contenders in turn.
-func (r *runner) realLatencies(ctx context.Context) ([]Row, error) {
-	d := r.distances()
-	longest := time.Duration(float64(d.Longest()) * r.Scale)
+// wanContenders are those of §3.2, for a longest round trip. With their options no message is sent again
+// while its answer may still be in flight, and no process is suspected before its first heartbeat can be
+// there.
+func (r *runner) wanContenders(from Source, longest time.Duration) []contender {
+	changes, options := caspaxos.DefaultOptions(), seasons.OptionsFor(longest)
+	for _, c := range []*retransmit.Config{&changes.Retransmit, &options.Retransmit} {
+		c.Interval = max(time.Second, 2*longest)
+		c.MaxInterval = max(c.MaxInterval, c.Interval)
+	}
 	all := []contender{
-		r.changes("CASPaxos", wanCASPaxos(longest), false),
-		r.changes("CASPaxos, as one change", wanCASPaxos(longest), true),
+		{name: "CASPaxos", changes: &changes},
+		{name: "CASPaxos, as one change", changes: &changes, inOne: true},
 	}
-	for _, v := range r.variants() {
-		all = append(all, r.broadcast(broadcastName(v), v, wanBroadcast(longest)))
-	}
-	if r.etcd != nil {
-		all = append(all, r.program("etcd", r.tuned()))
-	}
-	type line struct {
-		of     contender
-		name   string
-		region []int
-		rounds [][]time.Duration
-	}
-	var lines []line
-	for _, c := range all {
-		if !c.leads {
-			lines = append(lines, line{of: c, name: c.name, region: d.placed(0)})
-			continue
+	for i, v := range r.variants() {
+		if slices.Index(r.variants(), v) == i {
+			all = append(all, contender{name: broadcastName(v), variant: v, options: options})
 		}
+	}
+	if from == Machine && r.etcd != nil {
+		all = append(all, contender{name: "etcd", timing: new(r.tuned())})
+	}
+	return all
+}
+
+// latencies measures all contenders in turn, each with its leader in each place.
+func (r *runner) latencies(ctx context.Context, from Source) (rows []Row, err error) {
+	d, scale, repeat := r.distances(), r.Scale, r.Repeat
+	if from == Simulated {
+		scale, repeat = 1, 1
+	}
+	scaled := func(t time.Duration) time.Duration { return time.Duration(float64(t) * scale) }
+	var contenders []contender // Of the rows, as are the places.
+	var places []Places
+	for _, c := range r.wanContenders(from, scaled(d.Longest())) {
 		for leader, place := range d.Names {
-			lines = append(lines, line{of: c, name: ledAt(c.name, place), region: d.placed(leader)})
-		}
-	}
-	for range r.Repeat {
-		for i := range lines {
-			l := &lines[i]
-			r.progress("wan: " + l.name)
-			err := r.in(func(dir string) error {
-				mean, err := l.of.latencies(ctx, l.region, dir)
-				for p := range mean {
-					mean[p] = time.Duration(float64(mean[p]) / r.Scale)
-				}
-				l.rounds = append(l.rounds, mean)
-				return err
-			})
-			if err != nil {
-				return nil, fmt.Errorf("%s: %w", l.name, err)
+			name := ledAt(c.name, place)
+			if c.changes != nil {
+				name = c.name
+			}
+			if c.changes == nil || leader == 0 {
+				rows = append(rows, Row{name, from, make([]Cell, len(d.Names))})
+				contenders = append(contenders, c)
+				places = append(places, Places{
+					Region:    d.placed(leader),
+					RoundTrip: func(a, b int) time.Duration { return scaled(d.RoundTrip(a, b)) },
+				})
 			}
 		}
 	}
-	var rows []Row
-	for _, l := range lines {
-		rows = append(rows, latencyRow(l.name, Machine, l.region, l.rounds))
-	}
-	return rows, nil
+	return rows, r.fill(rows, repeat, func(i, _ int) ([]float64, error) {
+		values := make([]float64, len(d.Names))
+		return values, r.on(ctx, from, contenders[i], places[i], func(l looping) error {
+			mean, err := l.latencies(ctx, r.Times)
+			for p, took := range mean {
+				values[places[i].Region[p]] = milliseconds(time.Duration(float64(took) / scale))
+			}
+			return err
+		})
+	})
 }

@@ -46,26 +46,19 @@ func (r *runner) lies(ctx context.Context, measure measurer) (Table, error) {
 	for _, l := range lieRows() {
 		t.Rows = append(t.Rows, emptyRow(fmt.Sprintf("%s, the leader %s", l.cluster.variant, l.name), t))
 	}
-	for range r.Repeat {
-		for i, l := range lieRows() {
-			r.progress(t.Rows[i].Name)
-			c := r.benchOf(l.cluster, bench.AtOthers, liesLoad)
-			c.Suspicion, c.Duration = liesTimeout, liesTimeouts*liesTimeout
-			c.Lie = &bench.Lie{Kind: l.lie, After: liesAfter}
-			m, err := measure(ctx, c, "")
-			if err == nil && m.Gap.Open && m.Gap.Seconds > liesTimeout.Seconds() {
-				err = fmt.Errorf("no delivery in the last %.1f s: expected one within two time-outs",
-					m.Gap.Seconds)
-			}
-			if err != nil {
-				return t, fmt.Errorf("%s: %w", t.Rows[i].Name, err)
-			}
-			replaced := 0.0
-			if m.LeaderChanged {
-				replaced = 100
-			}
-			t.Rows[i].add(m.Gap.Seconds/liesTimeout.Seconds(), m.Gap.Seconds*1e3, replaced)
+	return t, r.fill(t.Rows, r.Repeat, func(i, _ int) ([]float64, error) {
+		l := lieRows()[i]
+		c := r.benchOf(l.cluster, bench.AtOthers, liesLoad)
+		c.Suspicion, c.Duration = liesTimeout, liesTimeouts*liesTimeout
+		c.Lie = &bench.Lie{Kind: l.lie, After: liesAfter}
+		m, err := measure(ctx, c, "")
+		gap, replaced := m.Gap.Seconds, 0.0
+		if err == nil && m.Gap.Open && gap > liesTimeout.Seconds() {
+			err = fmt.Errorf("no delivery in the last %.1f s: expected one within two time-outs", gap)
 		}
-	}
-	return t, nil
+		if m.LeaderChanged {
+			replaced = 100
+		}
+		return []float64{gap / liesTimeout.Seconds(), gap * 1e3, replaced}, err
+	})
 }

@@ -1,60 +1,31 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
+	"paxon/bench"
 	"paxon/internal/wait"
 )
 
-// Client carries out a round of the loop, and returns when its write is acknowledged. One goroutine calls
-// it.
-type Client func(ctx context.Context) error
-
-// Cluster is three real processes with a client beside each. Links are those between the processes.
-// Processes and clients are numbered from 0.
-type Cluster struct {
-	Links   *Links
-	Clients [Regions]Client
-	Close   func() error
-}
-
-// latencies runs the loops of all clients, and returns the mean time of a round for each.
-func (c Cluster) latencies(ctx context.Context, t Times) (mean [Regions]time.Duration, err error) {
-	all, err := Group{c.Links, c.Clients[:], c.Close}.latencies(ctx, t)
-	return [Regions]time.Duration(all), err
-}
-
-// Group is a Cluster with any number of processes.
-type Group struct {
-	Links   *Links
-	Clients []Client
-	Close   func() error
-}
-
-// cluster is a group of three.
-func (g Group) cluster() Cluster { return Cluster{g.Links, [Regions]Client(g.Clients), g.Close} }
-
-// latencies runs the loops of all clients, and returns the mean time of a round for each.
-func (g Group) latencies(ctx context.Context, t Times) (mean []time.Duration, err error) {
-	var group sync.WaitGroup
-	mean = make([]time.Duration, len(g.Clients))
-	failed := make([]error, len(g.Clients))
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
+// latencies implements looping.
+func (g Group) latencies(ctx context.Context, t Times) ([]time.Duration, error) {
+	mean := make([]time.Duration, len(g.Clients))
+	group, ctx := errgroup.WithContext(ctx)
 	for i, client := range g.Clients {
-		group.Go(func() {
-			mean[i], failed[i] = meanOf(ctx, client, t)
-			if failed[i] != nil {
-				stop()
-			}
+		group.Go(func() (err error) {
+			mean[i], err = meanOf(ctx, client, t)
+			return err
 		})
 	}
-	group.Wait()
-	return mean, errors.Join(failed...)
+	return mean, group.Wait()
 }
 
 // Times are the durations of the warm-up and of the measurement of a loop. Both are longer if the loop is
@@ -99,96 +70,91 @@ const (
 	longestAll = time.Minute
 )
 
-// waits is what a client waited for.
+// waits keeps how long the clients of a real or simulated cluster wait for the rounds of their loops, once a
+// process is isolated. It is safe for concurrent use.
 type waits struct {
+	isolated int // As in an isolation.
+	now      func() time.Duration
+
 	mu      sync.Mutex
-	begun   bool // The process is isolated.
-	last    time.Time
+	begun   bool            // The process is isolated.
+	last    []time.Duration // When the last round of each client ended.
+	rounds  []int           // Of each, since begun.
 	longest time.Duration
-	rounds  int // Since.
 }
 
-func (w *waits) note() {
+func newWaits(clients, isolated int, now func() time.Duration) *waits {
+	return &waits{
+		isolated: isolated, now: now,
+		last: slices.Repeat([]time.Duration{now()}, clients), rounds: make([]int, clients),
+	}
+}
+
+func (w *waits) begin() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	now := time.Now()
-	if w.begun {
-		w.longest = max(w.longest, now.Sub(w.last))
-		w.rounds++
-	}
-	w.last = now
+	w.begun = true
 }
 
-// unavailable isolates a process. It returns the longest time that a client at another process waited for
-// a round of its loop from then on.
-func (c Cluster) unavailable(ctx context.Context, i isolation) (time.Duration, error) {
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	var group sync.WaitGroup
-	var all [Regions]waits
-	var failed [Regions]error
-	for n, client := range c.Clients {
-		w := &all[n]
-		w.last = time.Now()
-		group.Go(func() {
-			for ctx.Err() == nil {
-				err := client(ctx)
-				if err != nil && ctx.Err() == nil {
-					failed[n] = err
-					stop()
-				}
-				if err == nil {
-					w.note()
-				}
-			}
-		})
+// note takes the end of a round.
+func (w *waits) note(client int) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now := w.now()
+	if w.begun && client != w.isolated {
+		w.longest = max(w.longest, now-w.last[client])
+		w.rounds[client]++
 	}
-	ended := wait.For(ctx, i.Before)
-	for n := range all {
-		all[n].mu.Lock()
-		all[n].begun = true
-		all[n].mu.Unlock()
-	}
-	if i.Process >= 0 {
-		c.Links.Isolate(i.Process, true)
-	}
-	if ended == nil {
-		ended = errors.Join(wait.For(ctx, i.After), enoughRounds(ctx, &all, i.Process))
-	}
-	stop()
-	group.Wait()
-	if i.Process >= 0 {
-		c.Links.Isolate(i.Process, false)
-	}
-	if err := errors.Join(append(failed[:], ended)...); err != nil {
-		return 0, fmt.Errorf("with process %d isolated: %w", i.Process+1, err)
-	}
-	longest := time.Duration(0)
-	for n := range all {
-		if n != i.Process {
-			longest = max(longest, all[n].longest)
+	w.last[client] = now
+}
+
+// enough reports whether all clients but the isolated one have gone round so often.
+func (w *waits) enough() (bool, error) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for client, rounds := range w.rounds {
+		if rounds < enough && client != w.isolated {
+			return false, nil
 		}
 	}
-	return longest, nil
+	return true, nil
 }
 
-// enoughRounds waits until all clients but one have gone round so often.
-func enoughRounds(ctx context.Context, all *[Regions]waits, but int) error {
-	ctx, stop := context.WithTimeoutCause(ctx, longestAll,
+// errOver ends the loops of a measurement that has succeeded.
+var errOver = errors.New("the measurement is over")
+
+// unavailable implements looping.
+func (g Group) unavailable(ctx context.Context, i isolation) (time.Duration, error) {
+	begun := time.Now()
+	w := newWaits(len(g.Clients), i.Process, func() time.Duration { return time.Since(begun) })
+	ctx, stop := context.WithTimeoutCause(ctx, i.Before+i.After+longestAll,
 		fmt.Errorf("clients did not go on within %v", longestAll))
 	defer stop()
-	for n := range all {
-		for n != but {
-			all[n].mu.Lock()
-			rounds := all[n].rounds
-			all[n].mu.Unlock()
-			if rounds >= enough {
-				break
+	group, running := errgroup.WithContext(ctx)
+	for n, client := range g.Clients {
+		group.Go(func() error {
+			for running.Err() == nil {
+				if err := client(running); err != nil {
+					return err
+				}
+				w.note(n)
 			}
-			if err := wait.For(ctx, time.Millisecond); err != nil {
-				return err
-			}
-		}
+			return nil
+		})
 	}
-	return nil
+	group.Go(func() error {
+		if err := wait.For(running, i.Before); err != nil {
+			return err
+		}
+		w.begin()
+		if i.Process >= 0 {
+			g.Links.Isolate(i.Process, true)
+			defer g.Links.Isolate(i.Process, false)
+		}
+		return cmp.Or(wait.For(running, i.After), bench.Until(running, "enough rounds", w.enough), errOver)
+	})
+	if err := group.Wait(); !errors.Is(err, errOver) {
+		return 0, fmt.Errorf("with process %d isolated: %w", i.Process+1, cmp.Or(context.Cause(ctx), err))
+	}
+	return w.longest, nil
 }

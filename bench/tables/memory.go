@@ -37,20 +37,18 @@ func (r *runner) memory(ctx context.Context, measure localMeasurer) (Result, err
 		t.Rows = append(t.Rows, emptyRow(contender.Name, t))
 	}
 	micro := func(d time.Duration) float64 { return float64(d) / float64(time.Microsecond) }
-	for range r.Repeat {
-		for i, contender := range local.Contenders() {
-			r.progress(contender.Name)
-			c.Contender = contender
-			m, err := measure(ctx, c)
-			if err != nil {
-				return Result{}, fmt.Errorf("%s: %w", contender.Name, err)
-			}
-			t.Rows[i].add(micro(m.One.P50), micro(m.One.P99), m.One.PerSecond/1e3, m.Many.PerSecond/1e3,
-				micro(m.Takeover))
-			if contender.Bare {
-				t.Rows[i].Cells[3] = Cell{}
-			}
+	err := r.fill(t.Rows, r.Repeat, func(i, _ int) ([]float64, error) {
+		c.Contender = local.Contenders()[i]
+		m, err := measure(ctx, c)
+		return []float64{
+			micro(m.One.P50), micro(m.One.P99), m.One.PerSecond / 1e3, m.Many.PerSecond / 1e3,
+			micro(m.Takeover),
+		}, err
+	})
+	for i, contender := range local.Contenders() {
+		if contender.Bare { // It has no batches.
+			t.Rows[i].Cells[3] = Cell{}
 		}
 	}
-	return Result{Tables: []Table{t}}, nil
+	return Result{Tables: []Table{t}}, err
 }

@@ -9,9 +9,6 @@ import (
 // Regions is the number of regions. Each has a process with a client beside it.
 const Regions = 3
 
-// roundTrip returns the paper's round trip between two regions (§3.2).
-func roundTrip(a, b int) time.Duration { return rtt.CASPaxos().RoundTrip(a, b) }
-
 // regionNames are those of §3.2, in the paper's order.
 func regionNames() []string { return rtt.CASPaxos().Names }
 

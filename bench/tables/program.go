@@ -10,12 +10,14 @@ import (
 	"os"
 	"os/exec"
 	"time"
+
+	"paxon/bench/rtt"
 )
 
-// Peer is another system with three members. A program of its own runs it: see type program.
+// Peer is another system. A program of its own runs it: see type program.
 type Peer interface {
 	// Open opens a cluster that the first member leads.
-	Open(ctx context.Context, l Layout, t Timing) (Cluster, error)
+	Open(ctx context.Context, p Places, t Timing) (Group, error)
 	// OpenStore opens a store that fsyncs a change before it acknowledges it.
 	OpenStore(ctx context.Context, dir string) (Store, error)
 }
@@ -57,16 +59,19 @@ type Speed struct {
 
 // order is what a program is asked for, a line of JSON; it answers each with a reply.
 type order struct {
-	Do         string        `json:"do"`
-	Dir        string        `json:"dir,omitempty"` // It exists, and is empty.
-	Scale      float64       `json:"scale,omitempty"`
-	Region     *[Regions]int `json:"region,omitempty"`
-	Between    *between      `json:"between,omitempty"` // Instead of Region and Scale.
-	Timing     *Timing       `json:"timing,omitempty"`
-	Times      *Times        `json:"times,omitempty"`
-	Isolation  *isolation    `json:"isolation,omitempty"`
-	Keys, Size int           `json:",omitempty"`
-	Load       *Load         `json:"load,omitempty"`
+	Do         string     `json:"do"`
+	Dir        string     `json:"dir,omitempty"` // It exists, and is empty.
+	Between    *between   `json:"between,omitempty"`
+	Timing     *Timing    `json:"timing,omitempty"`
+	Times      *Times     `json:"times,omitempty"`
+	Isolation  *isolation `json:"isolation,omitempty"`
+	Keys, Size int        `json:",omitempty"`
+	Load       *Load      `json:"load,omitempty"`
+}
+
+// between is the part of an order that has the round trips between all processes.
+type between struct {
+	RoundTrips [][]time.Duration `json:"roundTrips"`
 }
 
 // The commands for a program with a peer.
@@ -81,11 +86,10 @@ const (
 )
 
 type reply struct {
-	Error   string                 `json:"error,omitempty"`
-	Mean    [Regions]time.Duration `json:"mean"`
-	Means   []time.Duration        `json:"means,omitempty"` // For Between.
-	Longest time.Duration          `json:"longest,omitempty"`
-	Speed   Speed                  `json:"speed"`
+	Error   string          `json:"error,omitempty"`
+	Means   []time.Duration `json:"means,omitempty"`
+	Longest time.Duration   `json:"longest,omitempty"`
+	Speed   Speed           `json:"speed"`
 }
 
 // Serve is the main loop of a program that runs a peer. It carries out commands until there are no more.
@@ -130,17 +134,14 @@ func (s *server) close() error {
 func (s *server) carryOut(ctx context.Context, o order) (a reply, err error) {
 	switch {
 	case o.Do == doLatencies && o.Between != nil && o.Timing != nil && o.Times != nil:
-		a.Means, err = s.between(ctx, o)
-		return a, err
-	case o.Do == doLatencies && o.Region != nil && o.Timing != nil && o.Times != nil:
-		err = s.with(ctx, o, func(c Cluster) (err error) {
-			a.Mean, err = c.latencies(ctx, *o.Times)
+		err = s.with(ctx, o, func(g Group) (err error) {
+			a.Means, err = g.latencies(ctx, *o.Times)
 			return err
 		})
 		return a, err
-	case o.Do == doIsolate && o.Timing != nil && o.Isolation != nil:
-		err = s.with(ctx, o, func(c Cluster) (err error) {
-			a.Longest, err = c.unavailable(ctx, *o.Isolation)
+	case o.Do == doIsolate && o.Between != nil && o.Timing != nil && o.Isolation != nil:
+		err = s.with(ctx, o, func(g Group) (err error) {
+			a.Longest, err = g.unavailable(ctx, *o.Isolation)
 			return err
 		})
 		return a, err
@@ -162,12 +163,23 @@ func (s *server) carryOut(ctx context.Context, o order) (a reply, err error) {
 }
 
 // with opens a cluster for what is done with it.
-func (s *server) with(ctx context.Context, o order, do func(Cluster) error) error {
-	c, err := s.peer.Open(ctx, layoutOf(o.Region, o.Scale, o.Dir), *o.Timing)
+func (s *server) with(ctx context.Context, o order, do func(Group) error) error {
+	times := o.Between.RoundTrips
+	if len(times) == 0 {
+		return errors.New("no round trips: expected a row for each process")
+	}
+	p := Places{Dir: o.Dir, RoundTrip: rtt.Matrix{Times: times}.RoundTrip}
+	for i, row := range times {
+		if len(row) != len(times) {
+			return fmt.Errorf("%d round trips in a row: expected %d", len(row), len(times))
+		}
+		p.Region = append(p.Region, i)
+	}
+	g, err := s.peer.Open(ctx, p, *o.Timing)
 	if err != nil {
 		return err
 	}
-	return errors.Join(do(c), c.Close())
+	return errors.Join(do(g), g.Close())
 }
 
 // program is a running program with a peer, which carries out commands.
@@ -221,4 +233,26 @@ func (p *program) ask(o order) (a reply, err error) {
 // close has the program end.
 func (p *program) close() error {
 	return errors.Join(p.orders.Close(), p.command.Wait())
+}
+
+// remoteCluster is one that a program opens for each order. It implements looping.
+type remoteCluster struct {
+	program *program
+	places  Places
+	timing  *Timing
+}
+
+func (c remoteCluster) ask(o order) (reply, error) {
+	o.Dir, o.Timing, o.Between = c.places.Dir, c.timing, &between{c.places.between().Times}
+	return c.program.ask(o)
+}
+
+func (c remoteCluster) latencies(_ context.Context, t Times) ([]time.Duration, error) {
+	a, err := c.ask(order{Do: doLatencies, Times: &t})
+	return a.Means, err
+}
+
+func (c remoteCluster) unavailable(_ context.Context, i isolation) (time.Duration, error) {
+	a, err := c.ask(order{Do: doIsolate, Isolation: &i})
+	return a.Longest, err
 }

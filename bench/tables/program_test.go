@@ -1,6 +1,7 @@
 package tables
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
@@ -14,12 +15,12 @@ import (
 // fake is a peer in which everything succeeds at once, or fails.
 type fake struct{ failure error }
 
-func (f fake) Open(context.Context, Layout, Timing) (Cluster, error) {
-	c := Cluster{Links: NewLinks(), Close: func() error { return nil }}
-	for i := range c.Clients {
-		c.Clients[i] = func(context.Context) error { return f.failure }
+func (f fake) Open(_ context.Context, p Places, _ Timing) (Group, error) {
+	g := Group{Links: NewLinks(), Close: func() error { return nil }}
+	for range p.Region {
+		g.Clients = append(g.Clients, func(context.Context) error { return f.failure })
 	}
-	return c, nil
+	return g, nil
 }
 
 func (f fake) OpenStore(context.Context, string) (Store, error) { return f, f.failure }
@@ -36,20 +37,22 @@ func served(t *testing.T, p Peer) (*json.Encoder, *json.Decoder) {
 	orders, give := io.Pipe()
 	take, answers := io.Pipe()
 	ended := make(chan error, 1)
-	go func() { ended <- Serve(context.Background(), orders, answers, p) }()
+	// These pipes have no buffer, so a decoder that stops before a newline would block the writer.
+	go func() { ended <- Serve(context.Background(), bufio.NewReader(orders), answers, p) }()
 	t.Cleanup(func() {
 		_ = give.Close()
 		require.NoError(t, <-ended)
 	})
-	return json.NewEncoder(give), json.NewDecoder(take)
+	return json.NewEncoder(give), json.NewDecoder(bufio.NewReader(take))
 }
 
 func TestServe(t *testing.T) {
 	orders, answers := served(t, fake{})
+	three := &between{beside().between().Times}
 	for _, o := range []order{
-		{Do: doLatencies, Region: &[Regions]int{1, 2, 0}, Timing: &Timing{}, Times: &Times{}, Scale: 1},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{Process: -1}},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{Process: 2}},
+		{Do: doLatencies, Between: three, Timing: &Timing{}, Times: &Times{}},
+		{Do: doIsolate, Between: three, Timing: &Timing{}, Isolation: &isolation{Process: -1}},
+		{Do: doIsolate, Between: three, Timing: &Timing{}, Isolation: &isolation{Process: 2}},
 		{Do: doOpen},
 		{Do: doFill, Keys: 10},
 		{Do: doLoad, Load: &Load{Clients: 7}},
@@ -67,9 +70,10 @@ func TestServe(t *testing.T) {
 // What fails, and what cannot be carried out, is answered, and the next order is taken.
 func TestServeFailures(t *testing.T) {
 	orders, answers := served(t, fake{errors.New("no luck")})
+	three := &between{beside().between().Times}
 	for _, o := range []order{
-		{Do: doLatencies, Region: &[Regions]int{}, Timing: &Timing{}, Times: &Times{}},
-		{Do: doIsolate, Timing: &Timing{}, Isolation: &isolation{After: time.Hour}},
+		{Do: doLatencies, Between: three, Timing: &Timing{}, Times: &Times{}},
+		{Do: doIsolate, Between: three, Timing: &Timing{}, Isolation: &isolation{After: time.Hour}},
 		{Do: doOpen},
 	} {
 		require.NoError(t, orders.Encode(o))

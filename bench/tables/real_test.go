@@ -3,7 +3,6 @@
 package tables
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -16,23 +15,19 @@ import (
 
 // Clients of real processes go on, with and without a leader, whoever is isolated.
 func TestRealIsolation(t *testing.T) {
-	for name, open := range map[string]func(ctx context.Context, p Places) (Group, error){
-		"CASPaxos": func(ctx context.Context, p Places) (Group, error) {
-			return openCASPaxos(ctx, caspaxos.DefaultOptions(), p, false)
-		},
-		"CASPaxos, as one change": func(ctx context.Context, p Places) (Group, error) {
-			return openCASPaxos(ctx, caspaxos.DefaultOptions(), p, true)
-		},
-		"broadcast": func(ctx context.Context, p Places) (Group, error) {
-			v, err := catalog.ByName(catalog.Default)
-			require.NoError(t, err)
-			return openBroadcast(ctx, v, seasons.DefaultOptions(), p)
-		},
+	changes := caspaxos.DefaultOptions()
+	v, err := catalog.ByName(catalog.Default)
+	require.NoError(t, err)
+	for _, of := range []contender{
+		{name: "CASPaxos", changes: &changes},
+		{name: "CASPaxos, as one change", changes: &changes, inOne: true},
+		{name: "broadcast", options: seasons.DefaultOptions()},
 	} {
-		t.Run(name, func(t *testing.T) {
-			g, err := open(t.Context(), layoutOf(nil, 0, t.TempDir()).Places())
+		t.Run(of.name, func(t *testing.T) {
+			places := beside()
+			places.Dir = t.TempDir()
+			c, err := of.open(t.Context(), v, places)
 			require.NoError(t, err)
-			c := g.cluster()
 			for _, p := range isolated() {
 				longest, err := c.unavailable(t.Context(), isolation{Process: p, After: time.Millisecond})
 				require.NoError(t, err)

@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"encoding/csv"
@@ -17,31 +16,18 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gomodule/redigo/redis"
 	"golang.org/x/sync/errgroup"
 
 	"paxon/bench/internal/fulldisk"
-	"paxon/internal/wait"
 )
-
-// missingError reports that a program is missing that a table needs.
-type missingError struct {
-	Program string
-	Err     error
-}
-
-func (e *missingError) Error() string {
-	return fmt.Sprintf("%s is not installed (%v): expected it in PATH; on Debian it comes with "+
-		"apt-get install redis-tools redis-server", e.Program, e.Err)
-}
-
-// Unwrap returns the cause.
-func (e *missingError) Unwrap() error { return e.Err }
 
 // find finds a program.
 func find(program string) (string, error) {
 	path, err := exec.LookPath(program)
 	if err != nil {
-		return "", &missingError{program, err}
+		return "", fmt.Errorf("%s is not installed (%w): expected it in PATH; on Debian it comes with "+
+			"apt-get install redis-tools redis-server", program, err)
 	}
 	return path, nil
 }
@@ -61,44 +47,25 @@ func (s *redisStore) Close() error { return s.stop() }
 const sharedKey = "key:__rand_int__"
 
 // Fill implements Store.
-func (s *redisStore) Fill(ctx context.Context, keys, size int) (err error) {
-	var d net.Dialer
-	c, err := d.DialContext(ctx, "tcp", s.addresses[0])
+func (s *redisStore) Fill(ctx context.Context, keys, size int) error {
+	c, err := redis.DialContext(ctx, "tcp", s.addresses[0])
 	if err != nil {
 		return err
 	}
 	defer c.Close() //nolint:errcheck // All answers have come.
-	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
-	in, out := bufio.NewReader(c), bufio.NewWriter(c)
 	if s.byKey {
-		if err := orderByKey(c, in); err != nil {
-			return err
+		if _, err := redis.DoContext(c, ctx, "PAXON.ORDER", "KEY"); err != nil {
+			return fmt.Errorf("PAXON.ORDER KEY at %s: %w", s.addresses[0], err)
 		}
 	}
-	value := strings.Repeat("x", size)
 	const together = 500
-	for first := -1; first < keys; first += together {
-		last := min(first+together, keys)
-		for k := first; k < last; k++ {
-			key := sharedKey
-			if k >= 0 {
-				key = KeyOf(uint64(k))
-			}
-			// Flush tells what went wrong.
-			_, _ = fmt.Fprintf(out, "*3\r\n$3\r\nSET\r\n$%d\r\n%s\r\n$%d\r\n%s\r\n",
-				len(key), key, size, value)
-		}
-		if err := out.Flush(); err != nil {
-			return err
-		}
-		for range last - first {
-			line, err := in.ReadString('\n')
-			if err != nil {
-				return err
-			}
-			if line != "+OK\r\n" {
-				return fmt.Errorf("%s answered %q to SET: expected OK", s.addresses[0], line)
-			}
+	value := strings.Repeat("x", size)
+	_ = c.Send("SET", sharedKey, value) // Do waits for all that was sent, and tells the first error.
+	for k := range keys {
+		if (keys-1-k)%together > 0 {
+			_ = c.Send("SET", KeyOf(uint64(k)), value)
+		} else if _, err := redis.DoContext(c, ctx, "SET", KeyOf(uint64(k)), value); err != nil {
+			return fmt.Errorf("SET at %s: %w", s.addresses[0], err)
 		}
 	}
 	return nil
@@ -109,22 +76,14 @@ func (s *redisStore) Load(ctx context.Context, l Load) (Speed, error) {
 	if l.Workload != "" {
 		return s.workload(ctx, l)
 	}
-	few := 20 * max(l.Pipeline, 1)
-	trial, err := s.run(ctx, l, few*l.Clients)
-	if err != nil {
-		return trial, err
-	}
-	if l.WarmUp > 0 {
-		if trial, err = s.run(ctx, l, requests(trial, l.WarmUp, few*l.Clients)); err != nil {
-			return trial, err
+	few := 20 * max(l.Pipeline, 1) * l.Clients
+	speed, err := s.run(ctx, l, few)
+	for _, d := range []time.Duration{l.WarmUp, l.Duration} {
+		if err == nil && d > 0 {
+			speed, err = s.run(ctx, l, max(few, int(speed.PerSecond*d.Seconds())))
 		}
 	}
-	return s.run(ctx, l, requests(trial, l.Duration, few*l.Clients))
-}
-
-// requests is how many take a time at a speed.
-func requests(s Speed, d time.Duration, least int) int {
-	return max(least, int(s.PerSecond*d.Seconds()))
+	return speed, err
 }
 
 // run makes a number of requests. Several redis-benchmarks may run at the same time. The speed is then
@@ -140,7 +99,7 @@ func (s *redisStore) run(ctx context.Context, l Load, requests int) (all Speed, 
 	group, ctx := errgroup.WithContext(ctx)
 	for i, address := range at {
 		l := l
-		l.Clients = l.Clients/len(at) + oneIf(i < l.Clients%len(at))
+		l.Clients = (l.Clients + len(at) - 1 - i) / len(at) // The first members get the remainder.
 		group.Go(func() (err error) {
 			found[i], err = runBenchmark(ctx, s.benchmark, address, l, each)
 			return err
@@ -155,13 +114,6 @@ func (s *redisStore) run(ctx context.Context, l Load, requests int) (all Speed, 
 		all.P50, all.P99 = max(all.P50, f.P50), max(all.P99, f.P99)
 	}
 	return all, nil
-}
-
-func oneIf(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
 }
 
 // runBenchmark runs redis-benchmark once.
@@ -202,11 +154,8 @@ func operation(l Load) string {
 	return "get"
 }
 
-// benchmarkError reports an unexpected output of redis-benchmark.
-type benchmarkError struct{ Came, Expected string }
-
-func (e *benchmarkError) Error() string {
-	return fmt.Sprintf("redis-benchmark printed %.200q: expected %s", e.Came, e.Expected)
+func unexpected(came, expected string) error {
+	return fmt.Errorf("redis-benchmark printed %.200q: expected %s", came, expected)
 }
 
 // parseBenchmark reads what redis-benchmark --csv prints: a line of names and one for each test.
@@ -215,65 +164,42 @@ func parseBenchmark(r io.Reader, test string) (s Speed, err error) {
 	in.FieldsPerRecord = -1 // There may be warnings before.
 	lines, err := in.ReadAll()
 	if err != nil {
-		return s, &benchmarkError{err.Error(), "CSV"}
+		return s, unexpected(err.Error(), "CSV")
 	}
 	header := slices.IndexFunc(lines, func(line []string) bool { return slices.Contains(line, "rps") })
 	if header < 0 {
-		return s, &benchmarkError{fmt.Sprint(lines), "a line with rps, as versions from 6.2 on have"}
+		return s, unexpected(fmt.Sprint(lines), "a line with rps, as versions from 6.2 on have")
 	}
 	row := slices.IndexFunc(lines, func(line []string) bool {
 		name, _, _ := strings.Cut(line[0], " ") // As in "MSET (10 keys)".
 		return strings.EqualFold(name, test)
 	})
 	if row < 0 {
-		return s, &benchmarkError{fmt.Sprint(lines), "a line for " + test}
+		return s, unexpected(fmt.Sprint(lines), "a line for "+test)
 	}
 	for name, to := range map[string]*float64{
 		"rps": &s.PerSecond, "p50_latency_ms": &s.P50, "p99_latency_ms": &s.P99,
 	} {
 		column := slices.Index(lines[header], name)
 		if column < 0 || column >= len(lines[row]) {
-			return s, &benchmarkError{fmt.Sprint(lines[header]), "a column " + name}
+			return s, unexpected(fmt.Sprint(lines[header]), "a column "+name)
 		}
 		if *to, err = strconv.ParseFloat(lines[row][column], 64); err != nil {
-			return s, &benchmarkError{lines[row][column], "a number for " + name}
+			return s, unexpected(lines[row][column], "a number for "+name)
 		}
 	}
 	return s, nil
 }
 
-// startTime bounds how long a store takes until it serves.
-const startTime = 30 * time.Second
-
-// serving waits until there are answers at all addresses.
-func serving(ctx context.Context, addresses ...string) error {
-	ctx, stop := context.WithTimeoutCause(ctx, startTime,
-		fmt.Errorf("no answer at %v within %v", addresses, startTime))
-	defer stop()
-	for _, a := range addresses {
-		for !ping(ctx, a) {
-			if err := wait.For(ctx, 20*time.Millisecond); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
+// ping reports whether a store serves. A value can be read only where a quorum answers.
 func ping(ctx context.Context, address string) bool {
-	var d net.Dialer
-	c, err := d.DialContext(ctx, "tcp", address)
+	c, err := redis.DialContext(ctx, "tcp", address, redis.DialReadTimeout(time.Second))
 	if err != nil {
 		return false
 	}
 	defer c.Close() //nolint:errcheck // It was a question only.
-	_ = c.SetDeadline(time.Now().Add(time.Second))
-	// A value can be read only where a quorum answers.
-	if _, err := io.WriteString(c, "*2\r\n$3\r\nGET\r\n$1\r\nx\r\n"); err != nil {
-		return false
-	}
-	line, err := bufio.NewReader(c).ReadString('\n')
-	return err == nil && strings.HasPrefix(line, "$")
+	_, err = c.Do("GET", "x")
+	return err == nil
 }
 
 // openRedis starts a single server that forces each write.
@@ -305,14 +231,14 @@ func startStore(
 ) (*redisStore, error) {
 	var said bytes.Buffer
 	c.Stdout, c.Stderr = &said, &said
-	c.Cancel = func() error { return interrupt(c.Process) }
+	c.Cancel = func() error { return c.Process.Signal(os.Interrupt) }
 	c.WaitDelay = startTime
 	if err := c.Start(); err != nil {
 		return nil, err
 	}
 	s := &redisStore{addresses: addresses, benchmark: benchmark}
 	s.stop = func() error {
-		err := interrupt(c.Process)
+		err := c.Cancel()
 		ended := c.Wait()
 		if _, ok := errors.AsType[*exec.ExitError](ended); ok {
 			ended = nil // It was told to.
@@ -322,11 +248,10 @@ func startStore(
 		}
 		return errors.Join(err, ended)
 	}
-	if err := serving(ctx, addresses...); err != nil {
+	if err := await(ctx, fmt.Sprint("an answer at ", addresses), func(ctx context.Context) (bool, error) {
+		return !slices.ContainsFunc(addresses, func(a string) bool { return !ping(ctx, a) }), nil
+	}); err != nil {
 		return nil, fmt.Errorf("%s: %w: %.1000s", c.Path, errors.Join(err, s.Close()), said.String())
 	}
 	return s, nil
 }
-
-// interrupt asks a program to end.
-func interrupt(p *os.Process) error { return p.Signal(os.Interrupt) }

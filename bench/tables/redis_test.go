@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"net"
+	"os/exec"
 	"strings"
 	"testing"
 
@@ -36,8 +37,7 @@ func TestParseBenchmarkMistakes(t *testing.T) {
 		strings.Replace(printed, "1923.08", "fast", 1): `"fast": expected a number for rps`,
 	} {
 		_, err := parseBenchmark(strings.NewReader(out), "set")
-		var wrong *benchmarkError
-		require.ErrorAs(t, err, &wrong, out)
+		require.ErrorContains(t, err, "redis-benchmark printed", out)
 		require.ErrorContains(t, err, want)
 	}
 }
@@ -45,8 +45,7 @@ func TestParseBenchmarkMistakes(t *testing.T) {
 func TestMissingProgram(t *testing.T) {
 	t.Setenv("PATH", t.TempDir())
 	err := Run(t.Context(), Config{Tables: []string{"kv"}}, nil)
-	var missing *missingError
-	require.ErrorAs(t, err, &missing)
+	require.ErrorIs(t, err, exec.ErrNotFound)
 	require.ErrorContains(t, err, "apt-get install redis-tools redis-server")
 }
 

@@ -1,11 +1,8 @@
 package tables
 
 import (
-	"bufio"
 	"context"
 	"errors"
-	"fmt"
-	"io"
 
 	"github.com/gomodule/redigo/redis"
 )
@@ -25,18 +22,6 @@ func (r redisRecords) Read(_ context.Context, key string) ([]byte, error) {
 // Write implements Records.
 func (r redisRecords) Write(_ context.Context, key string, value []byte) error {
 	_, err := r.Do("SET", key, value)
-	return err
-}
-
-// orderByKey has a connection to Paxon keep the order of commands only at each key.
-func orderByKey(c io.Writer, in *bufio.Reader) error {
-	if _, err := io.WriteString(c, "*2\r\n$11\r\nPAXON.ORDER\r\n$3\r\nKEY\r\n"); err != nil {
-		return err
-	}
-	line, err := in.ReadString('\n')
-	if err == nil && line != "+OK\r\n" {
-		err = fmt.Errorf("PAXON.ORDER KEY was answered by %q: expected OK", line)
-	}
 	return err
 }
 

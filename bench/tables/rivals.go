@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"net/netip"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -67,14 +68,7 @@ func consecutive(count int) (port int, addresses []string, err error) {
 		if err != nil {
 			return 0, nil, err
 		}
-		_, text, err := net.SplitHostPort(first[0])
-		if err != nil {
-			return 0, nil, err
-		}
-		if port, err = strconv.Atoi(text); err != nil {
-			return 0, nil, err
-		}
-		addresses = nil
+		port, addresses = int(netip.MustParseAddrPort(first[0]).Port()), nil
 		for i := range count {
 			address := net.JoinHostPort("127.0.0.1", strconv.Itoa(port+i))
 			l, err := net.Listen("tcp", address)
@@ -94,7 +88,7 @@ func consecutive(count int) (port int, addresses []string, err error) {
 // begin opens a store and fills it.
 func (r *runner) begin(ctx context.Context, v *rival, dir string) error {
 	r.progress("kv: filling " + v.name)
-	v.speeds = map[point][]Speed{}
+	v.speeds = map[point]Row{}
 	dir = filepath.Join(dir, v.name)
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err

@@ -72,21 +72,13 @@ func names() []string {
 	}
 }
 
-// unknownError reports a name that no table has.
-type unknownError struct{ Name string }
-
-// Error lists what there is.
-func (e *unknownError) Error() string {
-	return fmt.Sprintf("table %q: expected all or one of %s", e.Name, strings.Join(names(), ", "))
-}
-
-// ByName returns the table of a name, or all for "all". The error is an *unknownError.
+// ByName returns the table of a name, or all for "all".
 func ByName(name string) ([]string, error) {
 	if name == "all" {
 		return names(), nil
 	}
 	if !slices.Contains(names(), name) {
-		return nil, &unknownError{name}
+		return nil, fmt.Errorf("table %q: expected all or one of %s", name, strings.Join(names(), ", "))
 	}
 	return []string{name}, nil
 }
@@ -195,6 +187,21 @@ func (r *runner) progress(next string) {
 	if r.Progress != nil {
 		r.Progress(next)
 	}
+}
+
+// fill measures rows in turn, once in each round, and adds the values of each measurement to its row.
+func (r *runner) fill(rows []Row, rounds int, measure func(row, round int) ([]float64, error)) error {
+	for round := range rounds {
+		for i, row := range rows {
+			r.progress(row.Name)
+			values, err := measure(i, round)
+			if err != nil {
+				return fmt.Errorf("%s: %w", row.Name, err)
+			}
+			row.add(values...)
+		}
+	}
+	return nil
 }
 
 // in has something done in a new directory, which is removed.

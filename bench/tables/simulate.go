@@ -1,147 +1,134 @@
 package tables
 
 import (
+	"context"
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"time"
 
+	"paxon/bench/internal/model"
 	"paxon/caspaxos"
 	"paxon/process"
-	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/sim"
 )
 
 // The times and rounds of a simulated loop.
 const (
-	settling  = 2 * time.Second // Until there is a leader.
-	scored    = 100
-	simulated = 10 * time.Minute // Nothing takes so long.
+	settling = 2 * time.Second // Until there is a leader.
+	scored   = 100
+	// How long the loops run before an isolation at least, and after it.
+	steady, after = 500 * time.Millisecond, 1500 * time.Millisecond
 )
 
-// wanBroadcast returns options for a longest round trip. With them no message is sent again while its answer
-// may still be in flight, and no process is suspected before its first heartbeat can be there.
-func wanBroadcast(longest time.Duration) seasons.Options {
-	o := seasons.OptionsFor(longest)
-	spare(&o.Retransmit, longest)
-	return o
+// simulation is a cluster of the model, without costs. It implements looping.
+type simulation struct {
+	*model.Cluster
+	contender
+	loads []model.Load // Of the clients, by ID − 1.
+	// patience is longer than anything takes.
+	patience time.Duration
 }
 
-func wanCASPaxos(longest time.Duration) caspaxos.Options {
-	o := caspaxos.DefaultOptions()
-	spare(&o.Retransmit, longest)
-	return o
+// simulate starts a cluster in virtual time, and lets it settle.
+func (c contender) simulate(ctx context.Context, v seasons.Variant, p Places) (*simulation, error) {
+	between := p.between()
+	s := &simulation{
+		contender: c, loads: make([]model.Load, len(p.Region)),
+		patience: 10*time.Minute + 20*scored*between.Longest(),
+	}
+	config := model.Config{
+		Variant: v, Options: c.options, Processes: len(p.Region), Free: true,
+		RoundTrip: between.RoundTrip, Patience: s.patience,
+	}
+	if c.changes != nil {
+		config.Other = s.buildChanges
+	}
+	var err error
+	if s.Cluster, err = model.Start(ctx, config, 0); err != nil {
+		return nil, err
+	}
+	return s, s.Pass(ctx, max(settling, 10*between.Longest()))
 }
 
-func spare(c *retransmit.Config, longest time.Duration) {
-	c.Interval = max(time.Second, 2*longest)
-	c.MaxInterval = max(c.MaxInterval, c.Interval)
-}
-
-// stuckError says that a simulated client got no answer.
-type stuckError struct {
-	what string
-	at   time.Duration
-}
-
-func (e *stuckError) Error() string {
-	return fmt.Sprintf("tables: at %v, %s: expected that clients go on", e.at, e.what)
-}
-
-// latencies gives the mean time of a round of the loop at each process, with all loops at once. The longest
-// round trip says how long that may take.
-func (s *simulation) latencies(longest time.Duration) (mean []time.Duration, err error) {
-	mean = make([]time.Duration, len(s.clients))
-	s.run(max(settling, 10*longest))
-	var left int
-	for i, loop := range s.clients {
-		left++
-		rounds, begun := 0, time.Duration(0)
-		var next func(error)
-		next = func(failed error) {
-			switch {
-			case failed != nil:
-				err = failed
-				return
-			case rounds == unscored:
-				begun = s.world.Now()
-			case rounds == unscored+scored:
-				mean[i] = (s.world.Now() - begun) / scored
-				left--
+// buildChanges makes a process of CASPaxos, and the requests of its client.
+func (s *simulation) buildChanges(h seasons.Host) sim.Actor {
+	self := h.Net.Self()
+	at := caspaxos.Build(seasons.Paxos(), h, *s.changes, caspaxos.Setting{
+		Initial: caspaxos.Initial(h.Net.All()), Rand: rand.New(rand.NewPCG(1, uint64(self))),
+	})
+	a := s.adderAt(self)
+	s.loads[self-1].Call = func(done func(error)) {
+		take := func(o caspaxos.Outcome) { done(a.take(o)) }
+		var status caspaxos.Status
+		if change := a.next(); change != nil {
+			status = at.Change(a.key, change, take)
+		} else {
+			status = at.Read(a.key, take)
+		}
+		if status != caspaxos.Pending {
+			take(caspaxos.Outcome{Status: status})
+		}
+	}
+	if self == 1 {
+		h.Clock.After(0, func() {
+			for n := range s.promised {
+				at.Change(fmt.Sprint(n), caspaxos.Set{}, func(caspaxos.Outcome) {})
 			}
-			rounds++ // It goes on, for the others.
-			loop(next)
-		}
-		s.world.Call(process.ID(i+1), func() { loop(next) })
-	}
-	for left > 0 && err == nil {
-		if s.world.Now() > simulated+20*scored*longest || !s.world.Step() {
-			return mean, &stuckError{"the loops do not end", s.world.Now()}
-		}
-	}
-	return mean, err
-}
-
-// run lets so much time pass.
-func (s *simulation) run(most time.Duration) {
-	over := false
-	s.world.At(most, func() { over = true })
-	for !over {
-		s.world.Step()
-	}
-}
-
-// How long simulated loops run before and after the isolation.
-const (
-	steady = 500 * time.Millisecond
-	after  = 1500 * time.Millisecond
-)
-
-// promise has process 1 of CASPaxos change so many registers, so that it has the promises for them.
-func (s *simulation) promise(registers int) {
-	at := s.world.Host(1).Actor().(*caspaxos.Process)
-	for n := range registers {
-		s.world.Call(1, func() {
-			at.Change(fmt.Sprint(n), caspaxos.Set{}, func(caspaxos.Outcome) {})
 		})
 	}
+	return at
 }
 
-// unavailable isolates a process, or none for 0, some time after the loops have begun. It returns the
-// longest time that a client at another process waited for a round of its loop from then on.
-func (s *simulation) unavailable(isolated process.ID, later time.Duration) (time.Duration, error) {
-	s.run(settling)
-	last := make([]time.Duration, len(s.clients))
-	var longest time.Duration
-	var failed error
-	cut := time.Duration(-1)
-	note := func(i int) {
-		if cut >= 0 && process.ID(i+1) != isolated {
-			longest = max(longest, s.world.Now()-last[i])
-		}
-		last[i] = s.world.Now()
-	}
-	for i, loop := range s.clients {
-		var next func(error)
-		next = func(err error) {
-			if err != nil {
-				failed = err
-				return
+// begin begins the loops of all clients, and has ended called at the end of each round.
+func (s *simulation) begin(ended func(client int)) {
+	for i, load := range s.loads {
+		answers := 0
+		load.Room, load.Size = 1, len(readCommand(0))
+		load.Answered = func(time.Duration, int) {
+			answers++
+			if answers%s.steps() == 0 {
+				ended(i)
 			}
-			note(i)
-			loop(next)
 		}
-		s.world.Call(process.ID(i+1), func() { loop(next) })
+		s.Offer(process.ID(i+1), load)
 	}
-	s.run(steady + later)
-	cut = s.world.Now()
-	for _, p := range s.world.All() {
-		if isolated != 0 && p != isolated {
-			s.world.Cut(p, isolated, true)
-			s.world.Cut(isolated, p, true)
+}
+
+// latencies counts rounds, and so needs no Times. A client that has enough goes on, for the others.
+func (s *simulation) latencies(ctx context.Context, _ Times) (mean []time.Duration, err error) {
+	ends := make([][]time.Duration, len(s.loads))
+	s.begin(func(client int) { ends[client] = append(ends[client], s.Now()) })
+	short := func(ends []time.Duration) bool { return len(ends) <= unscored+scored }
+	late := s.Alarm(s.patience)
+	if err := s.Run(ctx, func() bool { return late() || !slices.ContainsFunc(ends, short) }); err != nil {
+		return nil, err
+	}
+	if late() {
+		return nil, fmt.Errorf("tables: at %v, the loops do not end: expected that clients go on", s.Now())
+	}
+	if s.changes == nil && s.LeaderOf(1) != 1 {
+		return nil, fmt.Errorf("%v leads: expected that the first process does", s.LeaderOf(1))
+	}
+	for _, at := range ends {
+		mean = append(mean, (at[unscored+scored]-at[unscored])/scored)
+	}
+	return mean, nil
+}
+
+func (s *simulation) unavailable(ctx context.Context, i isolation) (time.Duration, error) {
+	w := newWaits(len(s.loads), i.Process, s.Now)
+	s.begin(w.note)
+	s.At(i.Before, func() {
+		w.begin()
+		if i.Process >= 0 {
+			s.Isolate(process.ID(i.Process + 1))
 		}
+	})
+	err := s.Pass(ctx, i.Before+i.After)
+	for client := range s.loads { // A wait that has not ended counts too.
+		w.note(client)
 	}
-	s.run(after)
-	for i := range s.clients {
-		note(i)
-	}
-	return longest, failed
+	return w.longest, err
 }

@@ -61,6 +61,17 @@ type Cell struct {
 
 func one(v float64) Cell { return Cell{Values: []float64{v}} }
 
+// over has the ratio to another cell in each round, times a factor. It leaves out a round in which the other
+// cell has nothing.
+func (c Cell) over(other Cell, factor float64) (ratios Cell) {
+	for round, v := range other.Values[:min(len(c.Values), len(other.Values))] {
+		if v > 0 {
+			ratios.Values = append(ratios.Values, factor*c.Values[round]/v)
+		}
+	}
+	return ratios
+}
+
 // Drawn is a picture and its name.
 type Drawn struct {
 	Name    string

@@ -8,10 +8,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/bench/internal/model"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
+	"paxon/sim"
 	"paxon/tob"
 )
 
@@ -56,25 +58,35 @@ func TestFirstWindow(t *testing.T) {
 	v, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)
 	d := paperDistances()
-	region, o := d.placed(leader), wanBroadcast(d.Longest())
-	s := newBroadcast(v, path{roundTrip, region}, o)
-	s.run(settling)
+	region, o := d.placed(leader), new(runner).wanContenders(Simulated, d.Longest())[2].options
+	var processes []*seasons.Process // The test builds them, because a load does not tell the instances.
+	c, err := model.Start(t.Context(), model.Config{
+		Processes: Regions, Free: true, Patience: time.Minute,
+		RoundTrip: Places{Region: region, RoundTrip: d.RoundTrip}.between().RoundTrip,
+		Other: func(h seasons.Host) sim.Actor {
+			h.Deliver = func(register.Instance, register.Value) {}
+			processes = append(processes, v.Build(h, o))
+			return processes[len(processes)-1]
+		},
+	}, 0)
+	require.NoError(t, err)
+	require.NoError(t, c.Pass(t.Context(), settling))
 	window := register.Instance(o.Limits.Window)
 	took := map[process.ID]map[register.Instance]time.Duration{}
-	for _, p := range s.world.All() {
-		at := s.world.Host(p).Actor().(*seasons.Process).TOB()
+	for i, at := range processes {
+		p, in := process.ID(i+1), register.Instance(0)
 		took[p] = map[register.Instance]time.Duration{}
-		var next func()
-		next = func() {
-			begun := s.world.Now()
-			at.Broadcast(readCommand(uint64(p)), func(o tob.Outcome) {
-				took[p][o.Position.Instance] = s.world.Now() - begun
-				next()
-			})
-		}
-		s.world.Call(p, next)
+		c.Offer(p, model.Load{
+			Room: 1, Answered: func(latency time.Duration, _ int) { took[p][in] = latency },
+			Call: func(done func(error)) {
+				at.TOB().Broadcast(readCommand(uint64(p)), func(o tob.Outcome) {
+					in = o.Position.Instance
+					done(nil)
+				})
+			},
+		})
 	}
-	s.run(settling + time.Minute)
+	require.NoError(t, c.Pass(t.Context(), settling+time.Minute))
 	for p, all := range took {
 		fast := d.led(region[p-1], leader) / 2 // Of two operations.
 		for l, took := range all {
@@ -94,7 +106,7 @@ func TestFirstWindow(t *testing.T) {
 // is given.
 func TestWarm(t *testing.T) {
 	var rounds [Regions]int
-	var c Cluster
+	c := Group{Clients: make([]Client, Regions)}
 	for i := range c.Clients {
 		c.Clients[i] = func(context.Context) error {
 			rounds[i]++

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -34,31 +33,21 @@ func (r *runner) variants() []string {
 	return variants()
 }
 
-// places is a process in each place, at the scale of the real links.
-func (r *runner) places(region []int, dir string) Places {
-	d := r.distances()
-	return Places{Region: region, Dir: dir, RoundTrip: func(a, b int) time.Duration {
-		return time.Duration(float64(d.RoundTrip(a, b)) * r.Scale)
-	}}
-}
-
 // wan is the table of §3.2.
 func (r *runner) wan(ctx context.Context) (Result, error) {
 	d := r.distances()
-	simulated, err := simulateLatencies(d, r.Catalog, r.variants(), func(name string) {
-		r.progress("wan, simulated: " + name)
-	})
+	simulated, err := r.latencies(ctx, Simulated)
 	if err != nil {
 		return Result{}, err
 	}
-	in, beside := "three regions", slices.Concat(paperLatencies(), d.estimates(Estimate))
+	in, others := "three regions", slices.Concat(paperLatencies(), d.estimates(Estimate))
 	if r.own() {
-		in, beside = fmt.Sprintf("%d places", len(d.Names)), d.estimates(Estimated)
+		in, others = fmt.Sprintf("%d places", len(d.Names)), d.estimates(Estimated)
 	}
 	virtual := Table{
 		Name: "wan-simulated", Title: "Read, add one and write back, in " + in, Unit: "ms",
 		Measures: "time to read and write back",
-		Columns:  d.Names, Rows: slices.Concat(beside, simulated),
+		Columns:  d.Names, Rows: slices.Concat(others, simulated),
 		Conditions: []string{
 			inVirtualTime,
 			"broadcast: a read is a message like a write, and is answered when it is delivered",
@@ -68,14 +57,14 @@ func (r *runner) wan(ctx context.Context) (Result, error) {
 	if r.SimulatedOnly {
 		return out, nil
 	}
-	measured, err := r.realLatencies(ctx)
+	measured, err := r.latencies(ctx, Machine)
 	if err != nil {
 		return Result{}, err
 	}
 	here := Table{
 		Name: "wan-machine", Unit: "ms", Measures: "time to read and write back",
 		Title:   "Read, add one and write back, on this machine over links with delays",
-		Columns: d.Names, Rows: slices.Concat(beside, measured),
+		Columns: d.Names, Rows: slices.Concat(others, measured),
 		Conditions: append(r.real(), r.scaled()...),
 	}
 	out.Tables = append(out.Tables, here)

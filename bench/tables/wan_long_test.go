@@ -15,7 +15,8 @@ import (
 func TestPlaces(t *testing.T) {
 	for _, n := range []int{2, 5, 6} {
 		d := places(n)
-		simulated, err := simulateLatencies(d, nil, []string{catalog.Default}, func(string) {})
+		r := runner{RoundTrips: d.Matrix, Variants: []string{catalog.Default}}
+		simulated, err := r.latencies(t.Context(), Simulated)
 		require.NoError(t, err)
 		rows := cells(simulated)
 		for i, estimate := range d.estimates(Estimated) {
@@ -50,8 +51,8 @@ func TestRealPlaces(t *testing.T) {
 
 // A picture has room for eight kinds of bars.
 func TestDrawnPlaces(t *testing.T) {
-	d := places(6)
-	simulated, err := simulateLatencies(d, nil, variants(), func(string) {})
+	r := runner{RoundTrips: places(6).Matrix}
+	simulated, err := r.latencies(t.Context(), Simulated)
 	require.NoError(t, err)
 	require.Len(t, best(simulated, broadcastName(catalog.Default)+","), mostDrawn)
 }

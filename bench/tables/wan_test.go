@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -24,15 +23,6 @@ func places(n int) distances {
 	return d
 }
 
-// OpenPlaces implements PlacesPeer.
-func (f fake) OpenPlaces(_ context.Context, p Places, _ Timing) (Group, error) {
-	g := Group{Links: NewLinks(), Close: func() error { return nil }}
-	for range p.Region {
-		g.Clients = append(g.Clients, func(context.Context) error { return f.failure })
-	}
-	return g, nil
-}
-
 func TestServePlaces(t *testing.T) {
 	orders, answers := served(t, fake{})
 	ask := func(b *between) (a reply) {
@@ -41,8 +31,7 @@ func TestServePlaces(t *testing.T) {
 		require.NoError(t, answers.Decode(&a))
 		return a
 	}
-	d := places(5)
-	a := ask(betweenAll(Places{Region: d.placed(0), RoundTrip: d.RoundTrip}))
+	a := ask(&between{places(5).Times})
 	require.Empty(t, a.Error)
 	require.Len(t, a.Means, 5)
 	require.Contains(t, ask(&between{}).Error, "expected a row for each process")

@@ -29,8 +29,11 @@ type Config struct {
 	Costs     Costs
 	Plain     *Plain // Nil for a host like that of package node.
 	// Free is for machines that are never busy. A packet takes its way, and an fsync takes Costs.Fsync. All
-	// other costs must be 0. Such a cluster has no faults, and counts no Usage.
-	Free  bool
+	// other costs must be 0. The only fault of such a cluster is Isolate, and it counts no Usage.
+	Free bool
+	// Other, if not nil, builds each process in place of the Variant: an algorithm that is no broadcast. It
+	// needs Free, a Start without an election, and loads that have a Call.
+	Other func(seasons.Host) sim.Actor
 	Fsync bool // Otherwise a record is durable once it is written.
 	TLS   bool
 	Reads bool // The processes can read, by survey.Retrofit as in package node.
@@ -78,7 +81,7 @@ func Start(ctx context.Context, config Config, steady time.Duration) (*Cluster, 
 		config: config, world: sim.NewWorld(config.Processes, driver{&config}),
 		random: rand.New(rand.NewPCG(config.Seed, 0)),
 	}
-	if err := c.makeCodecs(); err != nil && !config.Free { // A free machine encodes nothing.
+	if err := c.makeCodecs(); err != nil {
 		return nil, fmt.Errorf("%s: %w", config.Variant.Name, err)
 	}
 	c.world.Seed = config.Seed
@@ -104,6 +107,9 @@ func Start(ctx context.Context, config Config, steady time.Duration) (*Cluster, 
 }
 
 func (c *Cluster) makeCodecs() (err error) {
+	if c.config.Free { // A free machine encodes nothing.
+		return nil
+	}
 	var packets, records []any
 	for _, m := range c.config.Variant.Messages() {
 		packets = append(packets, m)

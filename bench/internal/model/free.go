@@ -5,31 +5,31 @@ import (
 
 	"paxon/process"
 	"paxon/retransmit"
+	"paxon/sim"
 )
 
 // free is the actor of a machine with Config.Free. Its parts run on the links, the clock and the disk of the
 // world, and each event has an iteration of its own.
-type free struct{ *machine }
-
-// Start and the next two methods implement sim.Actor.
-func (f free) Start() { f.parts.Start() }
-
-func (f free) Receive(from process.ID, p retransmit.Packet) { f.parts.Receive(from, p) }
-
-func (f free) Turn() {
-	f.parts.Turn()
-	f.running = true
-	f.tell()
-	f.running = false
+type free struct {
+	sim.Actor
+	machine *machine
 }
 
-// post runs a call of a load at once, or after the iteration in which the load has got an answer.
-func (f free) post(call func()) {
-	if f.running {
-		f.world.At(0, func() { f.post(call) })
+// Turn implements sim.Actor.
+func (f free) Turn() {
+	f.Actor.Turn()
+	f.machine.running = true
+	f.machine.tell()
+	f.machine.running = false
+}
+
+// postFreely runs a call of a load at once, or after the iteration in which the load has got an answer.
+func (m *machine) postFreely(call func()) {
+	if m.running {
+		m.world.At(0, func() { m.postFreely(call) })
 		return
 	}
-	f.world.Call(f.id, call)
+	m.world.Call(m.id, call)
 }
 
 // driver gives the world the times of Config.Free. Other machines have links and a disk of their own.

@@ -25,6 +25,9 @@ type Load struct {
 	// OwnClient broadcasts under a tob.Client of the load, and not under that of the process. The messages of
 	// one client all conflict.
 	OwnClient bool
+	// Call, if not nil, carries out a write in place of a broadcast, inside the process. An error ends the
+	// run. It is for Config.Other.
+	Call func(done func(error))
 	// Away is how long a message takes between the client and a process. It is nil for a load that runs
 	// inside its process, and dies with it.
 	Away func(p process.ID) time.Duration
@@ -179,6 +182,11 @@ func (s *sender) broadcast() {
 			s.reject(o)
 		}
 		s.writes.done += count
+		if m.cluster.config.Free && s.Next == nil { // A closed loop costs nothing, not even an iteration.
+			s.posted = true
+			s.tell()
+			s.submit()
+		}
 	})
 	if o.Status != tob.Pending && o.Status != tob.Full {
 		s.reject(o)
@@ -197,6 +205,15 @@ func (s *sender) broadcast() {
 
 // broadcastAll is tob.TOB.BroadcastAll under the client of the load.
 func (s *sender) broadcastAll(payloads [][]byte, done tob.Done) (taken int, o tob.Outcome) {
+	if s.Call != nil {
+		for range payloads {
+			s.Call(func(err error) {
+				s.machine.cluster.fail(err)
+				s.writes.done++
+			})
+		}
+		return len(payloads), tob.Outcome{Status: tob.Pending}
+	}
 	at := s.machine.parts.TOB()
 	if !s.OwnClient {
 		return at.BroadcastAll(payloads, done)

@@ -65,10 +65,13 @@ func newMachine(c *Cluster, id process.ID) *machine {
 // build makes the parts. The world gives them randomness, keys and shared disks.
 func (m *machine) build(h *sim.Host) sim.Actor {
 	c, offer := m.cluster, h.Offer()
+	if c.config.Other != nil {
+		return free{c.config.Other(offer), m}
+	}
 	if c.config.Free {
 		offer.Deliver, offer.Stable = m.deliver, m.stable
 		m.parts = c.config.Variant.Build(offer, c.config.Options)
-		return free{m}
+		return free{m.parts, m}
 	}
 	offer.Net, offer.Clock, offer.Store, offer.History = m, m, &m.store, history{h.History, m}
 	offer.Signer, offer.Rows, offer.Deliver = signer{offer.Signer, m}, &m.row, m.deliver
@@ -150,7 +153,7 @@ func (m *machine) post(call func()) {
 		return
 	}
 	if m.cluster.config.Free {
-		free{m}.post(call)
+		m.postFreely(call)
 		return
 	}
 	m.mail = append(m.mail, call)
