@@ -27,19 +27,8 @@ type Point struct {
 	Values   []float64 // One for each repetition.
 }
 
-// fileError reports a mistake in a file of expected values.
-type fileError struct {
-	File           string
-	Line           int // From 1.
-	Came, Expected string
-}
-
-func (e *fileError) Error() string {
-	return fmt.Sprintf("%s, line %d: %s: expected %s", e.File, e.Line, e.Came, e.Expected)
-}
-
 // Read returns the points that a chart or a table should have. The error is an fs.PathError, one of
-// package text or of csv, or a *fileError.
+// package text or of csv, or names the line of a mistake.
 func Read(from fs.FS, name string) (points []Point, err error) {
 	name += ".csv"
 	f, err := from.Open(name)
@@ -60,16 +49,14 @@ func Read(from fs.FS, name string) (points []Point, err error) {
 		number, _ := lines.FieldPos(0)
 		const before = 2
 		if len(fields) <= before {
-			return nil, &fileError{
-				name, number, fmt.Sprintf("%d fields", len(fields)),
-				"a line, its place along X, and one value or more",
-			}
+			return nil, fmt.Errorf("%s, line %d: %d fields: expected a line, its place along X, and one "+
+				"value or more", name, number, len(fields))
 		}
 		p := Point{Line: fields[0], At: fields[1]}
 		for _, field := range fields[before:] {
 			v, err := strconv.ParseFloat(field, 64)
 			if err != nil || math.IsNaN(v) || math.IsInf(v, 0) {
-				return nil, &fileError{name, number, strconv.Quote(field), "a number"}
+				return nil, fmt.Errorf("%s, line %d: %q: expected a number", name, number, field)
 			}
 			p.Values = append(p.Values, v)
 		}

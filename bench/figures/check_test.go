@@ -16,11 +16,11 @@ func TestClaimsAreAboutLinesThatExist(t *testing.T) {
 		var charts []Chart
 		for _, f := range all() {
 			for _, c := range f.charts(s) {
-				m := newMeasuring(c)
-				for i := range m.values {
-					m.values[i] = []float64{1}
+				c.Scale = s
+				for _, p := range c.points() {
+					p.Values = []float64{1}
 				}
-				charts = append(charts, (&runner{}).result(s, m))
+				charts = append(charts, (&runner{}).result(c))
 			}
 		}
 		all, err := Check(charts, expected.Paxon())

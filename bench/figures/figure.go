@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"paxon/bench"
-	"paxon/bench/plot"
 )
 
 // Scale says where a figure is measured.
@@ -21,47 +18,9 @@ const (
 // Figure is one of the paper's figures, which can be measured at both scales.
 type Figure struct {
 	Name   string // "23a", for example.
-	charts func(Scale) []chart
+	charts func(Scale) []Chart
 	// by makes the charts for other numbers of processes. Nil if the figure does not have them along X.
-	by func(s Scale, processes []int) []chart
-}
-
-// chart is a picture to be measured.
-type chart struct {
-	name       string // Of its files, after "figure" and before the scale.
-	title      string
-	conditions string // What all points have in common, besides what the scale adds.
-	x, y       plot.Axis
-	lines      []line
-}
-
-// line is points to be measured. Tone and dashed are as in package plot.
-type line struct {
-	name   string
-	tone   int
-	dashed bool
-	points []point
-	// variant is the name of the same line for another variant, with %s for that. "" if it has none.
-	variant string
-	needs   needs // What such a variant needs.
-}
-
-// point is measured in one of three ways.
-type point struct {
-	x         float64
-	simulated *Simulation
-	measured  *bench.Setting
-	recovered *recovery
-	// reads says that a simulation shows the time of a recovery, and not the messages a second.
-	reads bool
-}
-
-// unknownError reports a name that no figure has.
-type unknownError struct{ Name string }
-
-// Error lists what there is.
-func (e *unknownError) Error() string {
-	return fmt.Sprintf("figure %q: expected all or one of %s", e.Name, strings.Join(Names(), ", "))
+	by func(s Scale, processes []int) []Chart
 }
 
 // all returns every figure, in the order of the paper.
@@ -71,16 +30,16 @@ func all() []Figure {
 		byNumber("23b", figure23b),
 		{Name: "24", charts: figure24},
 		{Name: "25", charts: figure25},
-		byNumber("26a", func(s Scale, n []int) []chart { return figure26(s, n, true) }),
-		byNumber("26b", func(s Scale, n []int) []chart { return figure26(s, n, false) }),
+		byNumber("26a", func(s Scale, n []int) []Chart { return figure26(s, n, true) }),
+		byNumber("26b", func(s Scale, n []int) []Chart { return figure26(s, n, false) }),
 		{Name: "27", charts: figure27},
 	}
 }
 
 // byNumber is a figure with the number of processes along X.
-func byNumber(name string, charts func(s Scale, processes []int) []chart) Figure {
+func byNumber(name string, charts func(s Scale, processes []int) []Chart) Figure {
 	return Figure{
-		Name: name, by: charts, charts: func(s Scale) []chart { return charts(s, processes(s)) },
+		Name: name, by: charts, charts: func(s Scale) []Chart { return charts(s, processes(s)) },
 	}
 }
 
@@ -90,7 +49,7 @@ func (f Figure) With(processes []int) (Figure, bool) {
 		return f, false
 	}
 	charts := f.by
-	f.charts = func(s Scale) []chart { return charts(s, processes) }
+	f.charts = func(s Scale) []Chart { return charts(s, processes) }
 	return f, true
 }
 
@@ -103,7 +62,7 @@ func Names() []string {
 	return names
 }
 
-// ByName returns the figure of a name, or all for "all". The error is an *unknownError.
+// ByName returns the figure of a name, or all for "all".
 func ByName(name string) ([]Figure, error) {
 	if name == "all" {
 		return all(), nil
@@ -111,7 +70,7 @@ func ByName(name string) ([]Figure, error) {
 	all := all()
 	i := slices.IndexFunc(all, func(f Figure) bool { return f.Name == name })
 	if i < 0 {
-		return nil, &unknownError{name}
+		return nil, fmt.Errorf("figure %q: expected all or one of %s", name, strings.Join(Names(), ", "))
 	}
 	return all[i : i+1], nil
 }

@@ -25,8 +25,7 @@ func TestByName(t *testing.T) {
 	require.Len(t, one, 1)
 	require.Equal(t, "26b", one[0].Name)
 	_, err = ByName("28")
-	var unknown *unknownError
-	require.ErrorAs(t, err, &unknown)
+	require.ErrorContains(t, err, `figure "28"`)
 	require.ErrorContains(t, err, "23a, 23b, 24, 25, 26a, 26b, 27")
 }
 
@@ -36,14 +35,14 @@ func TestChartsCanBeMeasured(t *testing.T) {
 	for _, f := range all() {
 		for _, s := range []Scale{Paper, Machine} {
 			for _, c := range f.charts(s) {
-				name := c.name + string(s)
+				name := c.Name + string(s)
 				require.False(t, names[name], "%s is there twice", name)
 				names[name] = true
-				require.True(t, strings.HasPrefix(c.name, f.Name), c.name)
-				for _, l := range c.lines {
-					require.Len(t, l.points, len(c.lines[0].points), "%s, %s", name, l.name)
-					for i, p := range l.points {
-						require.InDelta(t, c.lines[0].points[i].x, p.x, 0)
+				require.True(t, strings.HasPrefix(c.Name, f.Name), c.Name)
+				for _, l := range c.Lines {
+					require.Len(t, l.Points, len(c.Lines[0].Points), "%s, %s", name, l.Name)
+					for i, p := range l.Points {
+						require.InDelta(t, c.Lines[0].Points[i].X, p.X, 0)
 						check(t, s, p)
 					}
 				}
@@ -52,39 +51,39 @@ func TestChartsCanBeMeasured(t *testing.T) {
 	}
 }
 
-func check(t *testing.T, s Scale, p point) {
+func check(t *testing.T, s Scale, p Point) {
 	t.Helper()
 	switch {
 	case s == Paper:
-		require.NotNil(t, p.simulated)
+		require.NotNil(t, p.Simulated)
 		loads := 0
 		for _, given := range []bool{
-			p.simulated.Outstanding > 0, p.simulated.Rate > 0, p.simulated.Burst > 0,
+			p.Simulated.Outstanding > 0, p.Simulated.Rate > 0, p.Simulated.Burst > 0,
 		} {
 			if given {
 				loads++
 			}
 		}
-		require.Equal(t, 1, loads, "%+v", p.simulated)
+		require.Equal(t, 1, loads, "%+v", p.Simulated)
 	case p.recovered != nil:
 		require.Positive(t, p.recovered.messages)
 	default:
-		require.NoError(t, p.measured.Check())
+		require.NoError(t, p.Measured.Check())
 	}
 }
 
 // tiny is a figure that is measured in no time.
-func tiny(points ...point) Figure {
-	return Figure{Name: "1", charts: func(Scale) []chart {
-		return []chart{{
-			name: "1", title: "Tiny", conditions: "little", x: plot.Axis{Label: "processes"},
-			y: perSecond(), lines: []line{{name: "fast", points: points}},
+func tiny(points ...Point) Figure {
+	return Figure{Name: "1", charts: func(Scale) []Chart {
+		return []Chart{{
+			Name: "1", Title: "Tiny", Conditions: "little", X: plot.Axis{Label: "processes"},
+			Y: perSecond(), Lines: []Line{{Name: "fast", Points: points}},
 		}}
 	}}
 }
 
-func small(processes int) point {
-	return point{x: float64(processes), simulated: &Simulation{
+func small(processes int) Point {
+	return Point{X: float64(processes), Simulated: &Simulation{
 		Variant: fast, Processes: processes, Window: 1, Messages: 1, Size: 100, At: bench.AtAll,
 		Costs: paperCosts(), Burst: 5,
 	}}
@@ -143,7 +142,7 @@ func TestRunSimulates(t *testing.T) {
 
 func TestRunReportsWhatFails(t *testing.T) {
 	unknown := small(3)
-	unknown.simulated.Variant = "autumn"
+	unknown.Simulated.Variant = "autumn"
 	none := func(Chart) error { return nil }
 	err := Run(t.Context(), Config{Figures: []Figure{tiny(unknown)}, Scales: []Scale{Paper}, Seeds: 1}, none)
 	require.ErrorContains(t, err, "figure 1, scale paper: unknown variant")
@@ -157,8 +156,8 @@ func TestRecoveryOnThisMachine(t *testing.T) {
 	var got Chart
 	require.NoError(t, Run(t.Context(), Config{
 		Figures: []Figure{tiny(
-			point{x: 20, recovered: &recovery{messages: 20}},
-			point{x: 30, recovered: &recovery{messages: 30, checkpoint: 8}},
+			Point{X: 20, recovered: &recovery{messages: 20}},
+			Point{X: 30, recovered: &recovery{messages: 30, checkpoint: 8}},
 		)},
 		Scales: []Scale{Machine}, Bench: bench.Config{Dir: t.TempDir(), Repeat: 1, Duration: time.Second},
 	}, func(c Chart) error {

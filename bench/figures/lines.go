@@ -18,45 +18,34 @@ const (
 )
 
 // takes returns an error if a variant cannot have the conditions of a line.
-func (l line) takes(v seasons.Variant) error {
-	at := l.points[0]
+func (l Line) takes(v seasons.Variant) error {
+	at := l.Points[0]
 	switch {
 	case l.needs == recovers && !v.Recovers:
 		return errors.New("a process that crashed never recovers")
 	case l.needs != nothing && v.Storage == seasons.None:
 		return errors.New("its processes force no logs")
-	case at.simulated != nil && v.Disks:
+	case at.Simulated != nil && v.Disks:
 		return errors.New("its registers are on shared disks, which --scale machine alone has")
 	case at.recovered != nil && v.Disks:
 		return errors.New("its registers are on shared disks, and not in the logs of its processes")
-	case at.measured != nil && !at.measured.Fsync && v.Disks:
+	case at.Measured != nil && !at.Measured.Fsync && v.Disks:
 		return errors.New("its shared disks are always forced")
 	}
 	return nil
 }
 
-// processes is how many a point has.
-func (p point) processes() int {
-	switch {
-	case p.simulated != nil:
-		return p.simulated.Processes
-	case p.measured != nil:
-		return p.measured.Processes
-	}
-	return 1
-}
-
 // with is the point of another variant under the same conditions.
-func (p point) with(v seasons.Variant, of *catalog.Catalog) point {
+func (p Point) with(v seasons.Variant, of *catalog.Catalog) Point {
 	switch {
-	case p.simulated != nil:
-		s := *p.simulated
+	case p.Simulated != nil:
+		s := *p.Simulated
 		s.Variant, s.Catalog = v.Name, of
-		p.simulated = &s
-	case p.measured != nil:
-		m := *p.measured
+		p.Simulated = &s
+	case p.Measured != nil:
+		m := *p.Measured
 		m.Variant, m.Fsync = v.Name, m.Fsync && v.Recovers
-		p.measured = &m
+		p.Measured = &m
 	default:
 		r := *p.recovered
 		r.variant = &v
@@ -66,16 +55,16 @@ func (p point) with(v seasons.Variant, of *catalog.Catalog) point {
 }
 
 // same reports whether two lines have the same variant under the same conditions.
-func (l line) same(other line, of *catalog.Catalog) bool {
-	return slices.EqualFunc(l.points, other.points, func(a, b point) bool {
+func (l Line) same(other Line, of *catalog.Catalog) bool {
+	return slices.EqualFunc(l.Points, other.Points, func(a, b Point) bool {
 		switch {
-		case a.simulated != nil:
-			x, y := *a.simulated, *b.simulated
+		case a.Simulated != nil:
+			x, y := *a.Simulated, *b.Simulated
 			x.Catalog, y.Catalog = nil, nil
 			x.Variant, y.Variant = canonical(x.Variant, of), canonical(y.Variant, of)
 			return x == y
-		case a.measured != nil:
-			x, y := *a.measured, *b.measured
+		case a.Measured != nil:
+			x, y := *a.Measured, *b.Measured
 			x.Variant, y.Variant = canonical(x.Variant, of), canonical(y.Variant, of)
 			return x == y
 		}
@@ -99,7 +88,7 @@ const (
 
 // distinguish gives the line a tone and dashes that no other line has. It prefers the tone of the line of
 // fast Paxos under the same conditions.
-func (l line) distinguish(from line, others []line) (line, bool) {
+func (l Line) distinguish(from Line, others []Line) (Line, bool) {
 	type look struct {
 		tone   int
 		dashed bool
@@ -107,12 +96,12 @@ func (l line) distinguish(from line, others []line) (line, bool) {
 	taken := map[look]bool{}
 	tone := 1
 	for i, o := range others {
-		at := look{o.tone, o.dashed}
+		at := look{o.Tone, o.Dashed}
 		if at.tone == 0 {
 			at.tone = i + 1
 		}
 		taken[at] = true
-		if o.name == from.name {
+		if o.Name == from.Name {
 			tone = at.tone
 		}
 	}
@@ -120,7 +109,7 @@ func (l line) distinguish(from line, others []line) (line, bool) {
 		for i := range tones {
 			at := look{(tone-1+i)%tones + 1, dashed}
 			if !taken[at] {
-				l.tone, l.dashed = at.tone, at.dashed
+				l.Tone, l.Dashed = at.tone, at.dashed
 				return l, true
 			}
 		}

@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -34,15 +35,7 @@ func (l Line) over(other Line) (least, most float64) {
 
 // peak is the highest point.
 func (l Line) peak() Point {
-	return slices.MaxFunc(l.Points, func(a, b Point) int {
-		switch {
-		case a.Median < b.Median:
-			return -1
-		case a.Median > b.Median:
-			return 1
-		}
-		return 0
-	})
+	return slices.MaxFunc(l.Points, func(a, b Point) int { return cmp.Compare(a.Median, b.Median) })
 }
 
 // after is what remains of the peak at three times its rate, or at the highest rate.
@@ -62,10 +55,13 @@ func (l Line) after() (share float64) {
 
 // processes is how many a point has.
 func (p Point) processes() int {
-	if p.Simulated != nil {
+	switch {
+	case p.Simulated != nil:
 		return p.Simulated.Processes
+	case p.Measured != nil:
+		return p.Measured.Processes
 	}
-	return p.Measured.Processes
+	return 1
 }
 
 // times is a range of ratios in words.

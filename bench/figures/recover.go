@@ -3,18 +3,17 @@ package figures
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"time"
 
 	"github.com/sirupsen/logrus"
+	"golang.org/x/sync/errgroup"
 
 	"paxon/internal/ports"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"
-	"paxon/tob"
 )
 
 // measure logs messages at a process that is a cluster of its own, and ends it. It returns the time that
@@ -52,12 +51,10 @@ func (r *recovery) use(dir string, unforced bool, do func(*node.Node) error) err
 	if r.checkpoint > 0 {
 		l.CheckpointBatches = r.checkpoint
 	}
-	log := logrus.New()
-	log.SetLevel(logrus.ErrorLevel)
 	c := node.Config{
 		Cluster: "recovery", Process: 1, Variant: r.name(), Composition: r.variant,
 		Dir:   filepath.Join(dir, "p1"),
-		Peers: map[process.ID]string{1: addresses[0]}, Options: &options, Logger: log,
+		Peers: map[process.ID]string{1: addresses[0]}, Options: &options, Log: logrus.ErrorLevel.String(),
 	}
 	c.Storage.Unforced = unforced
 	n, err := node.Open(c)
@@ -69,35 +66,14 @@ func (r *recovery) use(dir string, unforced bool, do func(*node.Node) error) err
 
 // fill broadcasts messages, each in an instance of its own, until all are delivered.
 func fill(ctx context.Context, n *node.Node, messages int) error {
-	client, err := n.NewClient(ctx)
-	if err != nil {
-		return err
-	}
 	const outstanding = 1000
-	room := make(chan struct{}, outstanding)
-	failed := make(chan error, messages)
-	for i := range messages {
-		room <- struct{}{}
-		m := tob.Broadcast{Client: client, Sequence: uint64(i + 1), Payload: make([]byte, kilobyte)}
-		if err := n.Submit(ctx, m, func(o tob.Outcome) {
-			if o.Status != tob.Delivered {
-				failed <- fmt.Errorf("a message to be logged is %v, expected %v", o.Status, tob.Delivered)
-			}
-			<-room
-		}); err != nil {
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(outstanding)
+	for range messages {
+		group.Go(func() error {
+			_, err := n.Broadcast(ctx, make([]byte, kilobyte))
 			return err
-		}
+		})
 	}
-	for range outstanding {
-		select {
-		case room <- struct{}{}:
-		case err := <-failed:
-			return err
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-n.Done():
-			return n.Err()
-		}
-	}
-	return nil
+	return group.Wait()
 }

@@ -10,7 +10,7 @@ import (
 	"paxon/internal/tooling/grid"
 )
 
-// Chart is a picture with its measured values.
+// Chart is a picture with its values. Until Run measures it, its Name is that of the claims, such as "23a".
 type Chart struct {
 	Name       string // Of its files, without the ending.
 	Title      string
@@ -24,18 +24,26 @@ type Chart struct {
 // Line is a line of a chart.
 type Line struct {
 	Name   string
-	Tone   int
+	Tone   int // As in package plot, like Dashed.
 	Dashed bool
 	Points []Point
+
+	// variant is the name of the same line for another variant, with %s for that. "" if it has none.
+	variant string
+	needs   needs // What such a variant needs.
 }
 
-// Point is one measurement.
+// Point is one measurement. It is Simulated, Measured or recovered.
 type Point struct {
 	X float64 `json:"x"`
 	bench.Spread
 	Values    []float64      `json:"values"` // Of all repetitions.
 	Simulated *Simulation    `json:"simulated,omitempty"`
 	Measured  *bench.Setting `json:"measured,omitempty"`
+
+	recovered *recovery
+	// reads says that a simulation shows the time of a recovery, and not the messages a second.
+	reads bool
 }
 
 // picture draws the chart.

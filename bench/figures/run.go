@@ -6,6 +6,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -36,33 +37,26 @@ func Run(ctx context.Context, c Config, chart func(Chart) error) error {
 	if slices.Contains(c.Scales, Machine) {
 		r.host = bench.Survey(c.Bench.Dir)
 	}
-	type plan struct {
-		scale Scale
-		todo  []measuring
-	}
-	var plans []plan
+	var charts []Chart
 	for _, f := range c.Figures {
 		for _, s := range c.Scales {
-			p := plan{scale: s}
-			for _, ch := range f.charts(s) {
-				m := newMeasuring(ch)
-				r.all += len(m.points) * r.repetitions(s)
-				p.todo = append(p.todo, m)
-			}
-			plans = append(plans, p)
-		}
-	}
-	for _, p := range plans {
-		for _, m := range p.todo {
-			if err := r.measure(ctx, p.scale, m); err != nil {
-				return fmt.Errorf("figure %s, scale %s: %w", m.name, p.scale, fulldisk.ExplainFixed(err))
-			}
-			if err := chart(r.result(p.scale, m)); err != nil {
-				return err
+			for _, planned := range f.charts(s) {
+				planned.Scale = s
+				charts = append(charts, planned)
+				r.all += len(planned.points()) * r.repetitions(s)
 			}
 		}
 	}
-	r.progress(0, "")
+	for _, m := range charts {
+		if err := r.measure(ctx, &m); err != nil {
+			return fmt.Errorf("figure %s, scale %s: %w", m.Name, m.Scale, fulldisk.ExplainFixed(err))
+		}
+		if err := chart(r.result(m)); err != nil {
+			return err
+		}
+	}
+	r.chart = ""
+	r.progress(0)
 	return nil
 }
 
@@ -70,22 +64,20 @@ type runner struct {
 	Config
 	host      bench.Host
 	done, all int
+	chart     string // That is being measured.
 }
 
-// measuring is a chart with what was measured of its points, all lines in a row.
-type measuring struct {
-	chart
-	points []point
-	values [][]float64
-}
-
-func newMeasuring(c chart) measuring {
-	m := measuring{chart: c}
-	for _, l := range c.lines {
-		m.points = append(m.points, l.points...)
+// points gives the chart copies of its points, so that its figure can be measured again, and returns them.
+func (c *Chart) points() (all []*Point) {
+	c.Lines = slices.Clone(c.Lines)
+	for i := range c.Lines {
+		l := &c.Lines[i]
+		l.Points = slices.Clone(l.Points)
+		for j := range l.Points {
+			all = append(all, &l.Points[j])
+		}
 	}
-	m.values = make([][]float64, len(m.points))
-	return m
+	return all
 }
 
 func (r *runner) repetitions(s Scale) int {
@@ -95,75 +87,67 @@ func (r *runner) repetitions(s Scale) int {
 	return r.Bench.Repeat
 }
 
-func (r *runner) progress(more int, chart string) {
+func (r *runner) progress(more int) {
 	r.done += more
 	if r.Progress != nil {
-		r.Progress(r.done, r.all, chart)
+		r.Progress(r.done, r.all, r.chart)
 	}
 }
 
-func (r *runner) measure(ctx context.Context, s Scale, m measuring) error {
-	r.progress(0, m.name)
-	switch {
-	case s == Paper:
-		return r.simulate(ctx, m)
-	case m.points[0].recovered != nil:
-		return r.recover(ctx, m)
+// measure gives each point of a chart its Values.
+func (r *runner) measure(ctx context.Context, c *Chart) error {
+	r.chart = c.Name
+	r.progress(0)
+	switch points := c.points(); {
+	case c.Scale == Paper:
+		return r.simulate(ctx, points)
+	case points[0].recovered != nil:
+		return r.recover(ctx, points)
 	default:
-		return r.bench(ctx, m)
+		return r.bench(ctx, points)
 	}
 }
 
 // simulate runs models on all cores, each point with every seed.
-func (r *runner) simulate(ctx context.Context, m measuring) error {
+func (r *runner) simulate(ctx context.Context, points []*Point) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	finished := make(chan struct{}, len(m.points)*r.Seeds)
-	for i := range m.points {
-		m.values[i] = make([]float64, r.Seeds)
+	var reporting sync.Mutex
+	for _, p := range points {
+		p.Values = make([]float64, r.Seeds)
 		for seed := range r.Seeds {
-			group.Go(func() error {
+			group.Go(func() (err error) {
 				if ctx.Err() != nil {
 					return context.Cause(ctx)
 				}
-				v, err := m.points[i].simulate(ctx, uint64(seed+1))
-				m.values[i][seed] = v
-				finished <- struct{}{}
+				s := *p.Simulated
+				s.Seed = uint64(seed + 1)
+				measure := s.perSecond
+				if p.reads {
+					measure = s.readTime
+				}
+				p.Values[seed], err = measure(ctx)
+				reporting.Lock()
+				defer reporting.Unlock()
+				r.progress(1)
 				return err
 			})
 		}
 	}
-	result := make(chan error, 1)
-	go func() {
-		result <- group.Wait()
-		close(finished)
-	}()
-	for range finished {
-		r.progress(1, m.name)
-	}
-	return <-result
-}
-
-func (p point) simulate(ctx context.Context, seed uint64) (float64, error) {
-	s := *p.simulated
-	s.Seed = seed
-	if p.reads {
-		return s.readTime(ctx)
-	}
-	return s.perSecond(ctx)
+	return group.Wait()
 }
 
 // bench measures all points of a chart in turn on this machine.
-func (r *runner) bench(ctx context.Context, m measuring) error {
+func (r *runner) bench(ctx context.Context, points []*Point) error {
 	c := r.Bench
 	c.Settings, c.Resume = nil, ""
-	for _, p := range m.points {
-		c.Settings = append(c.Settings, *p.measured)
+	for _, p := range points {
+		c.Settings = append(c.Settings, *p.Measured)
 	}
 	before := r.done
 	c.Progress = func(done, _ int, _ bench.Setting) {
 		r.done = before + done
-		r.progress(0, m.name)
+		r.progress(0)
 	}
 	report, err := bench.Run(ctx, c)
 	if err != nil {
@@ -171,45 +155,33 @@ func (r *runner) bench(ctx context.Context, m measuring) error {
 	}
 	for i, p := range report.Points {
 		for _, repetition := range p.Repetitions {
-			m.values[i] = append(m.values[i], repetition.PerSecond)
+			points[i].Values = append(points[i].Values, repetition.PerSecond)
 		}
 	}
 	return nil
 }
 
 // recover measures each point in turn, on this machine.
-func (r *runner) recover(ctx context.Context, m measuring) error {
+func (r *runner) recover(ctx context.Context, points []*Point) error {
 	for range r.Bench.Repeat {
-		for i, p := range m.points {
+		for _, p := range points {
 			took, err := p.recovered.measure(ctx, r.Bench.Dir)
 			if err != nil {
 				return err
 			}
-			m.values[i] = append(m.values[i], took.Seconds())
-			r.progress(1, m.name)
+			p.Values = append(p.Values, took.Seconds())
+			r.progress(1)
 		}
 	}
 	return nil
 }
 
-// result is the chart of what was measured.
-func (r *runner) result(s Scale, m measuring) Chart {
-	c := Chart{
-		Name: nameOf(m.chart, s), Title: m.title, Scale: s, X: m.x, Y: m.y,
-		Conditions: m.conditions + "; " + r.conditions(s), Host: r.host,
-	}
-	next := 0
-	for _, l := range m.lines {
-		out := Line{Name: l.name, Tone: l.tone, Dashed: l.dashed}
-		for _, p := range l.points {
-			values := m.values[next]
-			out.Points = append(out.Points, Point{
-				X: p.x, Spread: bench.SpreadOf(values), Values: values,
-				Simulated: p.simulated, Measured: p.measured,
-			})
-			next++
-		}
-		c.Lines = append(c.Lines, out)
+// result completes a chart whose points have their Values.
+func (r *runner) result(c Chart) Chart {
+	c.Name, c.Host = nameOf(c, c.Scale), r.host
+	c.Conditions += "; " + r.conditions(c.Scale)
+	for _, p := range c.points() {
+		p.Spread = bench.SpreadOf(p.Values)
 	}
 	return c
 }

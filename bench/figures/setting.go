@@ -47,8 +47,8 @@ func processes(s Scale) []int {
 }
 
 // of makes points along X.
-func of[T any](xs []T, pointAt func(T) point) []point {
-	var all []point
+func of[T any](xs []T, pointAt func(T) Point) []Point {
+	var all []Point
 	for _, x := range xs {
 		all = append(all, pointAt(x))
 	}
@@ -56,9 +56,9 @@ func of[T any](xs []T, pointAt func(T) point) []point {
 }
 
 // at makes a point of the setting of its scale.
-func at(s Scale, x float64, simulated Simulation, measured bench.Setting) point {
+func at(s Scale, x float64, simulated Simulation, measured bench.Setting) Point {
 	if s == Paper {
-		return point{x: x, simulated: &simulated}
+		return Point{X: x, Simulated: &simulated}
 	}
-	return point{x: x, measured: &measured}
+	return Point{X: x, Measured: &measured}
 }

@@ -107,21 +107,20 @@ func (s Simulation) start(ctx context.Context) (*loaded, error) {
 
 // load is that of the index-th of so many broadcasters.
 func (s Simulation) load(index, of int) model.Load {
-	if s.Outstanding > 0 {
-		return model.Load{Size: s.Size, Room: s.Outstanding}
-	}
-	count := 0
-	return model.Load{Size: s.Size, Room: bench.MaxOutstanding, Next: func() time.Duration {
-		count++
-		switch {
-		case s.Rate > 0: // The broadcasters take turns.
-			interval := time.Duration(float64(time.Second) / s.Rate)
-			return interval * time.Duration((count-1)*of+index) / time.Duration(of)
-		case count > s.Burst*(index+1)/of-s.Burst*index/of:
-			return model.Never
+	load := model.Load{Size: s.Size, Room: bench.MaxOutstanding}
+	switch {
+	case s.Outstanding > 0:
+		load.Room = s.Outstanding
+	case s.Rate > 0: // The broadcasters take turns.
+		interval, turn := time.Duration(float64(time.Second)/s.Rate), index-of
+		load.Next = func() time.Duration {
+			turn += of
+			return interval * time.Duration(turn) / time.Duration(of)
 		}
-		return 0
-	}}
+	default:
+		load.Next = model.Burst(s.Burst*(index+1)/of - s.Burst*index/of)
+	}
+	return load
 }
 
 // perSecond is how many messages a second are delivered where they were broadcast. A closed or open loop runs

@@ -31,29 +31,18 @@ func (l Left) What() string {
 	return l.Variant
 }
 
-// crowdedError reports more lines than a picture can tell apart.
-type crowdedError struct {
-	Chart       string
-	Lines, Each int // Without variants, and for each of them.
-}
-
-func (e *crowdedError) Error() string {
-	return fmt.Sprintf("%s has %d lines, and %d more for each variant: expected up to %d variants, because "+
-		"a picture has up to %d lines", e.Chart, e.Lines, e.Each, (looks-e.Lines)/e.Each, looks)
-}
-
 // Beside returns figures that also have lines for variants of a catalog, under the conditions of fast Paxos.
-// The second result tells what the charts lack, because a variant cannot have these conditions. The error is
-// a *crowdedError.
+// The second result tells what the charts lack, because a variant cannot have these conditions. The error
+// tells of more lines than a picture can tell apart.
 func Beside(
 	figures []Figure, scales []Scale, variants []seasons.Variant, of *catalog.Catalog,
 ) (with []Figure, left []Left, err error) {
 	drawn := map[string]bool{}
 	for _, f := range figures {
-		charts := map[Scale][]chart{}
+		charts := map[Scale][]Chart{}
 		for _, s := range scales {
 			for _, c := range f.charts(s) {
-				e := extended{chart: c, paper: c.lines, name: nameOf(c, s), catalog: of}
+				e := extended{Chart: c, paper: c.Lines, name: nameOf(c, s), catalog: of}
 				for _, v := range variants {
 					found, err := e.add(v)
 					if err != nil {
@@ -61,11 +50,11 @@ func Beside(
 					}
 					drawn[v.Name] = drawn[v.Name] || found
 				}
-				charts[s] = append(charts[s], e.chart)
+				charts[s] = append(charts[s], e.Chart)
 				left = append(left, e.left...)
 			}
 		}
-		with = append(with, Figure{Name: f.Name, charts: func(s Scale) []chart { return charts[s] }})
+		with = append(with, Figure{Name: f.Name, charts: func(s Scale) []Chart { return charts[s] }})
 	}
 	for i := range left {
 		left[i].Nowhere = !drawn[left[i].Variant]
@@ -75,8 +64,8 @@ func Beside(
 
 // extended is a chart to which lines of variants are added.
 type extended struct {
-	chart
-	paper   []line // Those that it has without variants.
+	Chart
+	paper   []Line // Those that it has without variants.
 	name    string // With the scale.
 	catalog *catalog.Catalog
 	left    []Left
@@ -90,30 +79,30 @@ func (e *extended) add(v seasons.Variant) (drawn bool, err error) {
 		if of.variant == "" {
 			continue
 		}
-		l := line{name: fmt.Sprintf(of.variant, v.Name)}
+		l := Line{Name: fmt.Sprintf(of.variant, v.Name)}
 		if err := of.takes(v); err != nil {
-			left = append(left, Left{Chart: e.name, Variant: v.Name, Line: l.name, Reason: err})
+			left = append(left, Left{Chart: e.name, Variant: v.Name, Line: l.Name, Reason: err})
 			continue
 		}
-		for _, p := range of.points {
+		for _, p := range of.Points {
 			if err := v.Check(p.processes()); err != nil {
 				numbers = numbers.refuse(p.processes(), err)
 				continue
 			}
-			l.points = append(l.points, p.with(v, e.catalog))
+			l.Points = append(l.Points, p.with(v, e.catalog))
 		}
-		if len(l.points) == 0 {
+		if len(l.Points) == 0 {
 			continue
 		}
 		drawn = true
-		if slices.ContainsFunc(e.lines, func(other line) bool { return other.same(l, e.catalog) }) {
+		if slices.ContainsFunc(e.Lines, func(other Line) bool { return other.same(l, e.catalog) }) {
 			continue
 		}
-		l, ok := l.distinguish(of, e.lines)
+		l, ok := l.distinguish(of, e.Lines)
 		if !ok {
 			return drawn, e.crowded()
 		}
-		e.lines = append(slices.Clip(e.lines), l)
+		e.Lines = append(slices.Clip(e.Lines), l)
 	}
 	if !drawn && len(left) > 0 {
 		left = []Left{{Chart: e.name, Variant: v.Name, Reason: left[0].Reason}}
@@ -132,7 +121,8 @@ func (e *extended) crowded() error {
 			each++
 		}
 	}
-	return &crowdedError{e.name, len(e.paper), each}
+	return fmt.Errorf("%s has %d lines, and %d more for each variant: expected up to %d variants, because "+
+		"a picture has up to %d lines", e.name, len(e.paper), each, (looks-len(e.paper))/each, looks)
 }
 
 // refuse notes a number of processes that a variant does not take, with the first reason.
@@ -147,4 +137,4 @@ func (l Left) refuse(processes int, reason error) Left {
 }
 
 // nameOf is the name of a chart that is measured.
-func nameOf(c chart, s Scale) string { return "figure" + c.name + "-" + string(s) }
+func nameOf(c Chart, s Scale) string { return "figure" + c.Name + "-" + string(s) }

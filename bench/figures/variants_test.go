@@ -1,7 +1,6 @@
 package figures
 
 import (
-	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,8 +29,8 @@ func beside(
 	require.NoError(t, err)
 	lines = map[string][]string{}
 	for _, c := range with[0].charts(s) {
-		for _, l := range c.lines {
-			lines[c.name] = append(lines[c.name], l.name)
+		for _, l := range c.Lines {
+			lines[c.Name] = append(lines[c.Name], l.Name)
 		}
 	}
 	for _, l := range without {
@@ -113,19 +112,20 @@ func TestLinesOfVariantsLookDifferent(t *testing.T) {
 	for _, f := range all() {
 		for _, s := range []Scale{Paper, Machine} {
 			with, _, err := Beside([]Figure{f}, []Scale{s}, variants, nil)
-			if _, crowded := errors.AsType[*crowdedError](err); crowded {
+			if err != nil {
+				require.ErrorContains(t, err, "a picture has up to 16 lines")
 				require.NotEqual(t, "23a", f.Name)
 				with, _, err = Beside([]Figure{f}, []Scale{s}, variants[1:2], nil)
 			}
 			require.NoError(t, err)
 			for _, c := range with[0].charts(s) {
 				taken := map[look]bool{}
-				for i, l := range c.lines {
-					at := look{l.tone, l.dashed}
+				for i, l := range c.Lines {
+					at := look{l.Tone, l.Dashed}
 					if at.tone == 0 {
 						at.tone = i + 1
 					}
-					require.False(t, taken[at], "%s: %s", c.name, l.name)
+					require.False(t, taken[at], "%s: %s", c.Name, l.Name)
 					taken[at] = true
 				}
 			}
