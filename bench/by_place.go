@@ -144,15 +144,12 @@ func (r Report) placeNames() (names []string) {
 // no point has results by place.
 func (r Report) placesTable(width int) string {
 	places := r.placeNames()
-	if len(places) == 0 {
-		return ""
-	}
 	varying, _ := r.dimensions()
-	t := newTable(len(varying)+1, slices.Concat(varying.names(), []string{"until"}, places)...)
+	t := varying.table(1, append([]string{"until"}, places...)...)
 	ms := func(seconds float64) string { return number(1e3*seconds, 3) }
 	for _, p := range r.Points {
-		for _, kind := range kinds() {
-			row := append(varying.row(p.Setting), string(kind))
+		for _, kind := range kindsOf(p) {
+			row := []any{string(kind)}
 			for _, place := range places {
 				cell := ""
 				if l := p.latencyAt(place, kind); l.Count > 0 {
@@ -160,12 +157,10 @@ func (r Report) placesTable(width int) string {
 				}
 				row = append(row, cell)
 			}
-			if p.latencyAt(AllPlaces, kind).Count > 0 {
-				t.Add(row...)
-			}
+			t.add(p.Setting, row...)
 		}
 	}
-	return r.labelled("latency by place, in ms: mean / median / p99\n") + t.Fit(width) + "\n"
+	return t.text(r.labelled("latency by place, in ms: mean / median / p99\n"), width)
 }
 
 // labelled says in the name of a figure if it is simulated.
@@ -191,10 +186,15 @@ func (r Report) savePlaces(dir string) error {
 			rows = append(rows, append(row, fmt.Sprint(l.Count), ms(l.Mean), ms(l.P50), ms(l.P99)))
 		}
 	}
+	return saveRows(dir, "places.csv", rows)
+}
+
+// saveRows writes a CSV file, unless it has nothing but its header.
+func saveRows(dir, name string, rows [][]string) error {
 	if len(rows) == 1 {
 		return nil
 	}
-	return output.Write(filepath.Join(dir, "places.csv"), output.Public, func(w io.Writer) error {
+	return output.Write(filepath.Join(dir, name), output.Public, func(w io.Writer) error {
 		return csv.NewWriter(w).WriteAll(rows)
 	})
 }

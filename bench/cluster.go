@@ -120,15 +120,18 @@ func (c *cluster) alive() []*remote {
 	return slices.DeleteFunc(slices.Clone(c.children), func(r *remote) bool { return r.crashed || r.lies })
 }
 
-// ask asks all children with members at once, and waits for their answers. A *StallError names what was
-// awaited if they take much longer than extra.
-func (c *cluster) ask(
-	ctx context.Context, what string, extra time.Duration, asked func(*remote) request,
-) ([]reply, error) {
+// ask asks all children with members the same.
+func (c *cluster) ask(ctx context.Context, what string, extra time.Duration, asked request) ([]reply, error) {
 	return askAll(ctx, what, extra, c.alive(), asked)
 }
 
-func askAll(
+func askAll(ctx context.Context, what string, extra time.Duration, of []*remote, r request) ([]reply, error) {
+	return askEach(ctx, what, extra, of, func(*remote) request { return r })
+}
+
+// askEach asks children at once, and waits for their answers. A *StallError names what was awaited if they
+// take much longer than extra.
+func askEach(
 	ctx context.Context, what string, extra time.Duration, all []*remote, asked func(*remote) request,
 ) ([]reply, error) {
 	ctx, cancel := within(ctx, what, extra+stallTime)
@@ -161,7 +164,7 @@ func askAll(
 }
 
 func askOne(ctx context.Context, what string, r *remote, asked request) (reply, error) {
-	replies, err := askAll(ctx, what, 0, []*remote{r}, func(*remote) request { return asked })
+	replies, err := askAll(ctx, what, 0, []*remote{r}, asked)
 	if err != nil {
 		return reply{}, err
 	}
@@ -170,9 +173,7 @@ func askOne(ctx context.Context, what string, r *remote, asked request) (reply, 
 
 // agreed is the leader of all processes, 0 if they do not agree.
 func (c *cluster) agreed(ctx context.Context) (process.ID, error) {
-	replies, err := c.ask(ctx, "the leader of each process", 0, func(*remote) request {
-		return request{Do: doLeader}
-	})
+	replies, err := c.ask(ctx, "the leader of each process", 0, request{Do: doLeader})
 	if err != nil {
 		return 0, err
 	}

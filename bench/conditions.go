@@ -187,12 +187,10 @@ func Survey(dir string) Host {
 func HostOf(dir string) Host {
 	out := Host{
 		CPU: cpuModel(read("/proc/cpuinfo")), Cores: runtime.NumCPU(),
-		System: runtime.GOOS + "/" + runtime.GOARCH, Kernel: unknown, FileSystem: unknown,
-		Mount: unknown, Disk: unknown, Governor: governor(), Go: runtime.Version(), Commit: unknown,
-		Journal: unknown,
-	}
-	if release := strings.TrimSpace(read("/proc/sys/kernel/osrelease")); release != "" {
-		out.Kernel = release
+		System: runtime.GOOS + "/" + runtime.GOARCH, Go: runtime.Version(),
+		Kernel:     cmp.Or(read("/proc/sys/kernel/osrelease"), unknown),
+		Governor:   cmp.Or(read("/sys/devices/system/cpu/cpu0/cpufreq/scaling_governor"), unknown),
+		FileSystem: unknown, Mount: unknown, Disk: unknown, Commit: unknown, Journal: unknown,
 	}
 	if dir, err := filepath.Abs(cmp.Or(dir, os.TempDir())); err == nil {
 		if dir, err = filepath.EvalSymlinks(dir); err == nil {
@@ -207,13 +205,10 @@ func HostOf(dir string) Host {
 	return out
 }
 
-// read returns a file of the system, or nothing if it does not exist.
+// read returns a file of the system without the space around it, or nothing if it does not exist.
 func read(path string) string {
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return ""
-	}
-	return string(text)
+	text, _ := os.ReadFile(path)
+	return strings.TrimSpace(string(text))
 }
 
 // cpuModel finds the name of the first processor in the text of /proc/cpuinfo.

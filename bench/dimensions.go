@@ -5,6 +5,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
+
+	"paxon/internal/tooling/grid"
 )
 
 // dimension is one thing that settings differ in.
@@ -122,11 +125,45 @@ func (ds dimensions) values(s Setting) []string {
 	return all
 }
 
-// row is the beginning of a row of a table.
-func (ds dimensions) row(s Setting) []any {
+// rowName is what the tables call the row of a setting.
+func (r Report) rowName(s Setting) string {
+	varying, _ := r.dimensions()
+	return strings.Join(varying.values(s), " ")
+}
+
+// pointTable is a table whose rows begin with the dimensions that tell their settings apart.
+type pointTable struct {
+	*grid.Table
+	varying dimensions
+	rows    int
+}
+
+// table makes one with the varying dimensions of the report.
+func (r Report) table(columns ...string) *pointTable {
+	varying, _ := r.dimensions()
+	return varying.table(0, columns...)
+}
+
+// table makes one in which so many further columns name the rows.
+func (ds dimensions) table(keys int, columns ...string) *pointTable {
+	return &pointTable{Table: newTable(len(ds)+keys, append(ds.names(), columns...)...), varying: ds}
+}
+
+func (t *pointTable) add(s Setting, cells ...any) { t.addNamed(t.varying.values(s), cells...) }
+
+func (t *pointTable) addNamed(names []string, cells ...any) {
 	var row []any
-	for _, value := range ds.values(s) {
-		row = append(row, value)
+	for _, name := range names {
+		row = append(row, name)
 	}
-	return row
+	t.Add(append(row, cells...)...)
+	t.rows++
+}
+
+// text is the table below a title, or nothing if it has no rows.
+func (t *pointTable) text(title string, width int) string {
+	if t.rows == 0 {
+		return ""
+	}
+	return title + t.Fit(width) + "\n"
 }

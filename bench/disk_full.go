@@ -19,8 +19,8 @@ func (c *cluster) explainFull(err error) error {
 			continue
 		}
 		filled = true
-		if !r.machine.isHere() && !slices.Contains(hosts, r.machine.Name) {
-			hosts = append(hosts, r.machine.Name)
+		if !r.machine.isHere() {
+			hosts = appendNew(hosts, r.machine.Name)
 		}
 	}
 	if filled {

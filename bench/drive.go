@@ -50,9 +50,8 @@ func (d Driven) Call(
 	if err != nil {
 		return err
 	}
-	replies, err := askAll(ctx, what, extra, d.cluster.children[member:member+1], func(*remote) request {
-		return request{Do: doCall, Call: encoded}
-	})
+	call := request{Do: doCall, Call: encoded}
+	replies, err := askAll(ctx, what, extra, d.cluster.children[member:member+1], call)
 	if err != nil {
 		return err
 	}

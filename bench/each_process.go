@@ -2,16 +2,12 @@ package bench
 
 import (
 	"cmp"
-	"encoding/csv"
 	"fmt"
-	"io"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
-	"paxon/internal/tooling/output"
 	"paxon/process"
 )
 
@@ -56,31 +52,22 @@ func (r Repetition) busiest() ProcessCosts {
 
 // busiestTable shows the busiest process of each point. It is empty if no point has the costs of each.
 func (r Report) busiestTable(width int) string {
-	varying, _ := r.dimensions()
-	t := newTable(len(varying), append(varying.names(),
-		"busiest process", "CPU s per million", "packets sent each", "bytes sent each", "forces each")...)
+	t := r.table("busiest process", "CPU s per million", "packets sent each", "bytes sent each",
+		"forces each")
 	lacks := func(r Repetition) bool { return len(r.eachProcess()) == 0 }
-	rows := 0
 	for _, p := range r.Points {
-		if len(p.Repetitions) == 0 || slices.ContainsFunc(p.Repetitions, lacks) {
-			continue
+		if len(p.Repetitions) > 0 && !slices.ContainsFunc(p.Repetitions, lacks) {
+			t.add(p.Setting, p.busiestCells()...)
 		}
-		t.Add(append(varying.row(p.Setting), p.busiestCells()...)...)
-		rows++
 	}
-	if rows == 0 {
-		return ""
-	}
-	return t.Fit(width) + "\n"
+	return t.text("", width)
 }
 
 // busiestCells names the processes that were the busiest of a repetition, and gives their costs.
 func (p Point) busiestCells() []any {
 	var names []string
 	for _, r := range p.Repetitions {
-		if name := r.busiest().Process.String(); !slices.Contains(names, name) {
-			names = append(names, name)
-		}
+		names = appendNew(names, r.busiest().Process.String())
 	}
 	cell := func(counted bool, of func(r Repetition) float64) string {
 		if !counted {
@@ -120,10 +107,5 @@ func (r Report) saveEachProcess(dir string) error {
 			}
 		}
 	}
-	if len(rows) == 1 {
-		return nil
-	}
-	return output.Write(filepath.Join(dir, "processes.csv"), output.Public, func(w io.Writer) error {
-		return csv.NewWriter(w).WriteAll(rows)
-	})
+	return saveRows(dir, "processes.csv", rows)
 }

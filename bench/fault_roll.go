@@ -87,7 +87,7 @@ func (c *cluster) awaitApplied(ctx context.Context, member int, limit time.Durat
 	defer cancel()
 	var goal uint64
 	for first := true; ; first = false {
-		replies, err := c.ask(ctx, what, 0, func(*remote) request { return request{Do: doLeader} })
+		replies, err := c.ask(ctx, what, 0, request{Do: doLeader})
 		if err != nil {
 			return err
 		}

@@ -110,9 +110,7 @@ func (c *cluster) cut(ctx context.Context, answered bool) (Window, error) {
 // said last.
 func (c *cluster) takeovers(ctx context.Context) (int, error) {
 	asked := c.alive()
-	replies, err := c.ask(ctx, "the changes of leader", 0, func(*remote) request {
-		return request{Do: doLeader}
-	})
+	replies, err := c.ask(ctx, "the changes of leader", 0, request{Do: doLeader})
 	for i, r := range replies {
 		c.changes += r.Takeovers - asked[i].takeovers
 		asked[i].takeovers = r.Takeovers
@@ -215,6 +213,6 @@ func (r *run) startBusy(ctx context.Context) (stop func(), err error) {
 		}
 		busy = append(busy, b)
 	}
-	_, err = askAll(ctx, "a busy program", 0, busy, func(*remote) request { return request{Do: doSpin} })
+	_, err = askAll(ctx, "a busy program", 0, busy, request{Do: doSpin})
 	return stop, err
 }

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bufio"
+	"context"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -53,8 +54,7 @@ type gate struct {
 	self     int
 	group    sync.WaitGroup
 
-	mu    sync.Mutex
-	conns map[net.Conn]bool // Nil once the gate is closed.
+	shut context.CancelFunc // Ends all connections.
 }
 
 // openGate listens at an address.
@@ -63,44 +63,29 @@ func openGate(member Member, self int, address string) (*gate, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &gate{listener: listener, member: member, self: self, conns: map[net.Conn]bool{}}
-	g.group.Go(g.accept)
+	open, shut := context.WithCancel(context.Background())
+	g := &gate{listener: listener, member: member, self: self, shut: shut}
+	g.group.Go(func() { g.accept(open) })
 	return g, nil
 }
 
-func (g *gate) accept() {
+func (g *gate) accept(open context.Context) {
 	for {
 		conn, err := g.listener.Accept()
 		if errors.Is(err, net.ErrClosed) {
 			return
 		}
-		if err == nil && g.keep(conn) {
+		if err == nil {
+			context.AfterFunc(open, func() { _ = conn.Close() })
 			g.group.Go(func() { g.serve(conn) })
 		}
 	}
 }
 
-// keep returns false if the gate is closed.
-func (g *gate) keep(conn net.Conn) bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.conns == nil {
-		_ = conn.Close() // Nothing was sent.
-		return false
-	}
-	g.conns[conn] = true
-	return true
-}
-
 // close ends all connections. It may be called again.
 func (g *gate) close() {
 	_ = g.listener.Close() // It was for accepting only.
-	g.mu.Lock()
-	for conn := range g.conns {
-		_ = conn.Close()
-	}
-	g.conns = nil
-	g.mu.Unlock()
+	g.shut()
 	g.group.Wait()
 }
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"paxon/internal/wait"
-	"paxon/process"
 )
 
 // tenths is into how many parts a measurement of so many messages is divided.
@@ -114,14 +113,11 @@ func (c *cluster) reopen(ctx context.Context, dir string, l *Long) (err error) {
 	}
 	ctx, cancel := within(ctx, "a leader after all processes were killed", stallTime)
 	defer cancel()
-	var leader process.ID
-	for leader == 0 {
-		if leader, err = again.agreed(ctx); err != nil {
-			return err
-		}
-		if err := wait.For(ctx, askAgain); err != nil {
-			return cause(ctx, err)
-		}
+	if err := Until(ctx, "a leader", func() (bool, error) {
+		leader, err := again.agreed(ctx)
+		return leader != 0, err
+	}); err != nil {
+		return cause(ctx, err)
 	}
 	l.Led = time.Since(begun).Seconds()
 	return nil
@@ -130,21 +126,17 @@ func (c *cluster) reopen(ctx context.Context, dir string, l *Long) (err error) {
 // diskBytes is what the files below a directory take.
 func diskBytes(dir string) (bytes int64, err error) {
 	err = filepath.WalkDir(dir, func(_ string, d fs.DirEntry, err error) error {
+		var info fs.FileInfo
+		if err == nil {
+			info, err = d.Info()
+		}
+		if err == nil {
+			bytes += onDisk(info)
+		}
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // The processes still run, and remove files.
 		}
-		if err != nil {
-			return err
-		}
-		info, err := d.Info()
-		if errors.Is(err, fs.ErrNotExist) {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-		bytes += onDisk(info)
-		return nil
+		return err
 	})
 	return bytes, err
 }

@@ -11,7 +11,7 @@ import (
 	"paxon/node"
 	"paxon/node/disks"
 	"paxon/process"
-	"paxon/seasons/catalog"
+	"paxon/seasons"
 )
 
 // open opens all processes of the cluster, and the client if there is one. With again, they are opened on
@@ -22,7 +22,7 @@ func (c *cluster) open(ctx context.Context, dir string, again bool) ([]reply, er
 		return nil, err
 	}
 	c.opened = open
-	replies, err := c.ask(ctx, "processes", 0, func(r *remote) request {
+	replies, err := askEach(ctx, "processes", 0, c.alive(), func(r *remote) request {
 		open := open
 		open.Nodes, open.Dir = r.nodes, r.dir
 		if c.client != nil {
@@ -66,7 +66,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 		each = 2
 	}
 	reserved, err := disjoint(func() ([]reply, error) {
-		return c.ask(ctx, "addresses", 0, func(r *remote) request {
+		return askEach(ctx, "addresses", 0, c.alive(), func(r *remote) request {
 			return request{Do: doReserve, Host: r.machine.host(), Count: each * len(r.nodes)}
 		})
 	})
@@ -82,10 +82,10 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	if open.Credentials, err = makeCredentials(dir, c.setting); err != nil {
 		return open, err
 	}
-	if open.Memory, err = shareMemory(dir, c.setting, r.Catalog, again); err != nil {
+	if open.Memory, err = shareMemory(dir, c.setting, r.variant(c.setting), again); err != nil {
 		return open, err
 	}
-	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil {
+	if open.Disks, err = shareDisks(dir, r.variant(c.setting), again); err != nil {
 		return open, err
 	}
 	if r.RoundTrip == nil && c.setting.Fault != Drop && c.setting.Bandwidth == 0 {
@@ -204,13 +204,9 @@ func (c *cluster) openClient(ctx context.Context, open openRequest, replies []re
 const sharedDisks = 3
 
 // shareDisks makes the shared disks of a variant that has them, unless they are there already.
-func shareDisks(dir string, s Setting, of *catalog.Catalog, again bool) ([]string, error) {
-	if s.System != "" {
+func shareDisks(dir string, v seasons.Variant, again bool) ([]string, error) {
+	if !v.Disks || v.Memory {
 		return nil, nil
-	}
-	v, err := of.ByName(s.Variant)
-	if err != nil || !v.Disks || v.Memory {
-		return nil, err
 	}
 	paths := make([]string, sharedDisks)
 	for i := range paths {
@@ -223,13 +219,9 @@ func shareDisks(dir string, s Setting, of *catalog.Catalog, again bool) ([]strin
 }
 
 // shareMemory makes the segment of a variant that assumes shared memory, unless it is there already.
-func shareMemory(dir string, s Setting, of *catalog.Catalog, again bool) (string, error) {
-	if s.System != "" {
+func shareMemory(dir string, s Setting, v seasons.Variant, again bool) (_ string, err error) {
+	if !v.Rows && !v.Memory {
 		return "", nil
-	}
-	v, err := of.ByName(s.Variant)
-	if err != nil || !v.Rows && !v.Memory {
-		return "", err
 	}
 	options := s.options(0, suspicion)
 	c := node.Config{

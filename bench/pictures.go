@@ -113,6 +113,12 @@ type figure struct {
 	scale              float64 // From the unit of a Point to that of the label.
 }
 
+// at is the figure of a point, in the unit of the label.
+func (f figure) at(p Point) plot.Value {
+	s := f.of(p)
+	return plot.Value{Y: s.Median * f.scale, Low: s.Min * f.scale, High: s.Max * f.scale}
+}
+
 func deliveries() figure {
 	return figure{
 		"throughput", "Throughput", "throughput, messages/s", func(p Point) Spread { return p.PerSecond }, 1,

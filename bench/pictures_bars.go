@@ -34,10 +34,7 @@ func (r Report) compared(f figure) plot.Picture {
 			series = len(p.Bars)
 			p.Bars = append(p.Bars, plot.Bars{Name: name, Values: make([]plot.Value, len(points))})
 		}
-		s := f.of(at)
-		p.Bars[series].Values[i] = plot.Value{
-			Y: s.Median * f.scale, Low: s.Min * f.scale, High: s.Max * f.scale,
-		}
+		p.Bars[series].Values[i] = f.at(at)
 	}
 	return p
 }

@@ -27,9 +27,7 @@ func (r Report) faultSheet() plot.Sheet {
 		X: "time since the fault, s", Y: "share of the rate before the fault", Level: 1, Top: 1.4,
 	}
 	for _, p := range r.Points {
-		if name := r.columnOf(p.Setting); !slices.Contains(s.Columns, name) {
-			s.Columns = append(s.Columns, name)
-		}
+		s.Columns = appendNew(s.Columns, r.columnOf(p.Setting))
 	}
 	for _, fault := range Faults() {
 		points := slices.DeleteFunc(slices.Clone(r.Points), func(p Point) bool { return p.Fault != fault })

@@ -17,6 +17,8 @@ type abscissa struct {
 	without     func(*Setting)        // Makes settings equal that differ in it alone.
 }
 
+func (x abscissa) at(p Point) float64 { return x.of(p.Setting) }
+
 func abscissas() []abscissa {
 	number := func(name, label string, log bool, of func(Setting) float64, without func(*Setting)) abscissa {
 		return abscissa{name: name, label: label, log: log, of: of, without: without}
@@ -96,9 +98,7 @@ func (r Report) linesBy(x abscissa) []line {
 // drawn is the picture of a figure. If there are many lines, the names are in the order of their right ends.
 func (r Report) drawn(x abscissa, lines []line, f figure) plot.Picture {
 	p := r.picture(f.title, f.label, x, lines)
-	for i, l := range lines {
-		p.Lines = append(p.Lines, plot.Line{Name: l.name, Tone: i + 1, Points: along(x, l, f)})
-	}
+	p.Lines = plotted(lines, x.at, f)
 	if len(lines) > mostPairs {
 		end := func(l plot.Line) float64 { return l.Points[len(l.Points)-1].Y }
 		slices.SortStableFunc(p.Lines, func(a, b plot.Line) int { return cmp.Compare(end(b), end(a)) })
@@ -109,11 +109,7 @@ func (r Report) drawn(x abscissa, lines []line, f figure) plot.Picture {
 // latency is the picture of the median latencies, and dashed of the 99th percentiles.
 func (r Report) latency(x abscissa, lines []line) plot.Picture {
 	p := r.picture("Latency", "latency, ms", x, lines)
-	for i, l := range lines {
-		p.Lines = append(p.Lines,
-			plot.Line{Name: l.name + ", p50", Tone: i + 1, Points: along(x, l, medianLatency())},
-			plot.Line{Name: l.name + ", p99", Tone: i + 1, Dashed: true, Points: along(x, l, tailLatency())})
-	}
+	p.Lines = plotted(lines, x.at, medianLatency(), tailLatency())
 	return p
 }
 
@@ -134,14 +130,19 @@ func (r Report) picture(title, label string, x abscissa, lines []line) plot.Pict
 	return p
 }
 
-// along are the points of a line for one figure.
-func along(x abscissa, l line, f figure) []plot.Point {
-	var points []plot.Point
-	for _, p := range l.points {
-		s := f.of(p)
-		points = append(points, plot.Point{
-			X: x.of(p.Setting), Y: s.Median * f.scale, Low: s.Min * f.scale, High: s.Max * f.scale,
-		})
+// plotted draws one figure of each line, or two: the median latency, and dashed the 99th percentile.
+func plotted(lines []line, x func(Point) float64, figures ...figure) (all []plot.Line) {
+	for i, l := range lines {
+		for j, f := range figures {
+			drawn := plot.Line{Name: l.name, Tone: i + 1, Dashed: j > 0}
+			if len(figures) > 1 {
+				drawn.Name += []string{", p50", ", p99"}[j]
+			}
+			for _, p := range l.points {
+				drawn.Points = append(drawn.Points, f.at(p).At(x(p)))
+			}
+			all = append(all, drawn)
+		}
 	}
-	return points
+	return all
 }

@@ -38,30 +38,20 @@ func (r Report) addStudies(all map[string]plot.Picture) {
 
 // curve is one or two figures of latency against throughput, the second dashed.
 func (r Report) curve(lines []line, label string, figures ...figure) plot.Picture {
-	p := plot.Picture{
-		Title: "Latency against throughput", Conditions: r.sentence(),
-		X: plot.Axis{Label: "throughput, messages/s", Log: true}, Y: plot.Axis{Label: label, Log: true},
+	behind := func(p Point) bool {
+		seconds := p.Repetitions[0].Elapsed
+		return !keptUp(p.PerSecond.Median*seconds, p.Rate*seconds)
 	}
-	const ms = 1e3
 	for i, l := range lines {
-		for j, f := range figures {
-			drawn := plot.Line{Name: l.name, Tone: i + 1, Dashed: j > 0}
-			if len(figures) > 1 {
-				drawn.Name += []string{", p50", ", p99"}[j]
-			}
-			for _, point := range l.points {
-				s := f.of(point)
-				drawn.Points = append(drawn.Points, plot.Point{
-					X: point.PerSecond.Median, Y: s.Median * ms, Low: s.Min * ms, High: s.Max * ms,
-				})
-				if d := point.Repetitions[0].Elapsed; !keptUp(point.PerSecond.Median*d, point.Rate*d) {
-					break // At higher rates the system only falls further behind.
-				}
-			}
-			p.Lines = append(p.Lines, drawn)
+		if last := slices.IndexFunc(l.points, behind); last >= 0 {
+			lines[i].points = l.points[:last+1] // At higher rates the system only falls further behind.
 		}
 	}
-	return p
+	return plot.Picture{
+		Title: "Latency against throughput", Conditions: r.sentence(),
+		X: plot.Axis{Label: "throughput, messages/s", Log: true}, Y: plot.Axis{Label: label, Log: true},
+		Lines: plotted(lines, func(p Point) float64 { return p.PerSecond.Median }, figures...),
+	}
 }
 
 // overTime has a line for each point, and marks where a process was killed or the load moved. Each value is

@@ -34,7 +34,7 @@ func TestDimensions(t *testing.T) {
 	r.Points[1].At, r.Points[1].InProcess, r.Points[1].Batch = AtAll, true, 1
 	varying, constant = r.dimensions()
 	require.Equal(t, []string{"in one process", "batch", "at", "load"}, varying.names())
-	require.Equal(t, []any{"on", "1 B", "all", "rate=100000"}, varying.row(r.Points[1].Setting))
+	require.Equal(t, []string{"on", "1 B", "all", "rate=100000"}, varying.values(r.Points[1].Setting))
 	require.Len(t, constant, 6)
 }
 

@@ -26,19 +26,6 @@ func firstNumber(text string) float64 {
 	return n
 }
 
-// governor is how the system chooses the frequency of the processor.
-func governor() string {
-	return orUnknown(read("/sys/devices/system/cpu/cpu0/cpufreq/scaling_governor"))
-}
-
-// orUnknown trims a text, and says so if it is empty.
-func orUnknown(text string) string {
-	if text = strings.TrimSpace(text); text == "" {
-		return unknown
-	}
-	return text
-}
-
 // journalOf says whether a file system has a journal, given the files of /sys.
 func journalOf(sys fs.FS, m mount) string {
 	if m.kind == "xfs" {
@@ -65,10 +52,10 @@ func diskOf(device string) string {
 		path = filepath.Dir(path)
 	}
 	parts := []string{filepath.Base(path)}
-	if model := strings.TrimSpace(read(filepath.Join(path, "device", "model"))); model != "" {
+	if model := read(filepath.Join(path, "device", "model")); model != "" {
 		parts = append(parts, model)
 	}
-	if cache := strings.TrimSpace(read(filepath.Join(path, "queue", "write_cache"))); cache != "" {
+	if cache := read(filepath.Join(path, "queue", "write_cache")); cache != "" {
 		parts = append(parts, cache+" cache")
 	}
 	return strings.Join(parts, ", ")

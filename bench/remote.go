@@ -117,13 +117,7 @@ func (r *remote) ask(ctx context.Context, asked request) (reply, error) {
 func (r *remote) crash() {
 	r.crashed = true
 	_ = json.NewEncoder(r.stdin).Encode(request{Do: doCrash}) // Or it has ended by itself.
-	for {
-		select {
-		case <-r.answers: // There is none to expect.
-		case <-r.done:
-			return
-		}
-	}
+	r.awaitEnd()
 }
 
 // terminate sends SIGTERM, and returns when the child is gone. The error says if its stop has failed.
@@ -149,6 +143,11 @@ func (r *remote) terminate(ctx context.Context) error {
 func (r *remote) kill() {
 	_ = r.stdin.Close()
 	killGroup(r.cmd)
+	r.awaitEnd()
+}
+
+// awaitEnd returns when the child is gone.
+func (r *remote) awaitEnd() {
 	for {
 		select {
 		case <-r.answers: // No request waits for it any more.

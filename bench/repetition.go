@@ -97,7 +97,7 @@ func (c *cluster) beginLoads(ctx context.Context, seed uint64) (at []process.ID,
 	if c.client != nil {
 		_, err = askOne(ctx, "the load", c.client, load)
 	} else {
-		_, err = c.ask(ctx, "loads", 0, func(*remote) request { return load })
+		_, err = c.ask(ctx, "loads", 0, load)
 	}
 	return load.At, err
 }
@@ -110,7 +110,7 @@ func (c *cluster) every(
 	if c.client != nil {
 		all = append(all, c.client)
 	}
-	replies, err := askAll(ctx, what, extra, all, func(*remote) request { return asked })
+	replies, err := askAll(ctx, what, extra, all, asked)
 	found := map[*remote]reply{}
 	for i, r := range replies {
 		found[all[i]] = r
@@ -161,9 +161,7 @@ func (c *cluster) settle(ctx context.Context, m *measurement, extra time.Duratio
 	for _, l := range m.loads {
 		given += l.Given
 	}
-	replies, err := c.ask(ctx, "all deliveries", extra, func(*remote) request {
-		return request{Do: doSettle, Given: given}
-	})
+	replies, err := c.ask(ctx, "all deliveries", extra, request{Do: doSettle, Given: given})
 	if err != nil {
 		return err
 	}

@@ -71,22 +71,17 @@ func (p Prediction) Text(w io.Writer) error {
 		return nil
 	}
 	r := p.report()
-	varying, _ := r.dimensions()
-	speed := newTable(len(varying), append(varying.names(),
-		"simulated messages/s", "MB/s", "p50", "p99", "bottleneck")...)
-	loads := newTable(len(varying), append(varying.names(), "busiest process, simulated",
-		"packets each", "bytes sent each", "bytes received each", "forces each",
-		uplink, downlink, processor, disk)...)
+	speed := r.table("simulated messages/s", "MB/s", "p50", "p99", "bottleneck")
+	loads := r.table("busiest process, simulated", "packets each", "bytes sent each", "bytes received each",
+		"forces each", uplink, downlink, processor, disk)
 	var notes, suspicions []string
 	for _, point := range p.points {
-		speed.Add(append(varying.row(point.Setting), rate(only(point.PerSecond)),
-			rate(only(point.MBPerSecond)), span(only(point.P50)), span(only(point.P99)), point.verdict())...)
-		loads.Add(append(varying.row(point.Setting), point.busiestRow()...)...)
-		name := strings.Join(varying.values(point.Setting), " ")
+		speed.add(point.Setting, rate(only(point.PerSecond)), rate(only(point.MBPerSecond)),
+			span(only(point.P50)), span(only(point.P99)), point.verdict())
+		loads.add(point.Setting, point.busiestRow()...)
+		name := r.rowName(point.Setting)
 		silence := fmt.Sprintf("%v with %d processes", duration(point.Suspicion), point.Processes)
-		if !slices.Contains(suspicions, silence) {
-			suspicions = append(suspicions, silence)
-		}
+		suspicions = appendNew(suspicions, silence)
 		if point.fallsBehind() {
 			notes = append(notes, name+": the cluster falls behind, so the latencies grow with the time.")
 		}
@@ -126,11 +121,10 @@ func (p Prediction) warnings() (all []string) {
 			"above %d processes, heartbeats are slower and fast failover is off", smallCluster))
 	}
 	r := p.report()
-	varying, _ := r.dimensions()
 	var changed []string
 	for _, point := range p.points {
 		if point.LeaderChanged && point.At.followsLeader() {
-			changed = append(changed, strconv.Quote(strings.Join(varying.values(point.Setting), " ")))
+			changed = append(changed, strconv.Quote(r.rowName(point.Setting)))
 		}
 	}
 	if len(changed) > 0 {

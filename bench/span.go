@@ -23,14 +23,14 @@ func (c *cluster) begin(ctx context.Context, at []process.ID) (map[*remote]reply
 	asked := request{Do: doBegin, Profile: c.run.Profiles != "", Slice: c.run.Timeline}
 	loaded, others := c.byLoad(at)
 	if c.aligned() {
-		await := func(*remote) request { return request{Do: doCount, Answered: true} }
+		await := request{Do: doCount, Answered: true}
 		if _, err := askAll(ctx, "a delivery", 2*c.setting.drainTime(), loaded, await); err != nil {
 			return nil, err
 		}
 	}
 	found := map[*remote]reply{}
 	for _, group := range [][]*remote{others, loaded} {
-		replies, err := askAll(ctx, "the begin", 0, group, func(*remote) request { return asked })
+		replies, err := askAll(ctx, "the begin", 0, group, asked)
 		if err != nil {
 			return nil, err
 		}
@@ -49,7 +49,7 @@ func (c *cluster) end(ctx context.Context, at []process.ID, extra time.Duration)
 		return nil, err
 	}
 	_, others := c.byLoad(at)
-	costs, err := askAll(ctx, "the costs", 0, others, func(*remote) request { return request{Do: doCount} })
+	costs, err := askAll(ctx, "the costs", 0, others, request{Do: doCount})
 	for i, later := range costs {
 		ended := found[others[i]]
 		ended.Used = later.Used

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"paxon/internal/wait"
@@ -51,22 +50,18 @@ func (s Setting) fillsWindowWithin(d time.Duration) bool {
 
 // inFirstWindow reports whether no member has applied an instance beyond the first window.
 func (c *cluster) inFirstWindow(ctx context.Context) (bool, error) {
-	replies, err := c.ask(ctx, "the warm-up", 0, func(*remote) request { return request{Do: doLeader} })
+	replies, err := c.ask(ctx, "the warm-up", 0, request{Do: doLeader})
 	beyond := func(r reply) bool { return r.Instance > c.setting.Window }
 	return !slices.ContainsFunc(replies, beyond), err
 }
 
 // earlyWarmUps warns of each point that has measured a part of its first window.
 func (r Report) earlyWarmUps() (all []string) {
-	varying, _ := r.dimensions()
 	for _, p := range r.Points {
 		if !slices.ContainsFunc(p.Repetitions, func(r Repetition) bool { return r.InFirstWindow }) {
 			continue
 		}
-		name := p.Variant
-		if values := varying.values(p.Setting); len(values) > 0 {
-			name = fmt.Sprintf("the row %q", strings.Join(values, " "))
-		}
+		name := fmt.Sprintf("the row %q", r.rowName(p.Setting))
 		all = append(all, fmt.Sprintf("warning: the warm-up of %s ended within the first %d instances, "+
 			"which need both phases: give a longer --warm-up", name, p.Window))
 	}

@@ -80,10 +80,7 @@ func (s Style) lay(p Picture) (layout, error) {
 	l.flags = flags(p.Marks, x, l.width-margin, l.small)
 
 	l.height = 2*margin + l.above() + between + high + l.x.height() + flagsHeight(l.flags) +
-		l.legend.height()
-	for _, t := range l.texts {
-		l.height += t.height()
-	}
+		l.legend.height() + heightOf(l.texts)
 	return l, nil
 }
 
@@ -104,6 +101,13 @@ func (s Style) heading(title, conditions string, width vg.Length) []paragraph {
 	return []paragraph{{large, wrap(title, large, width)}, {small, wrap(conditions, small, width)}}
 }
 
+func heightOf(texts []paragraph) (sum vg.Length) {
+	for _, t := range texts {
+		sum += t.height()
+	}
+	return sum
+}
+
 // above is the room between the texts and the chart.
 func (l layout) above() vg.Length {
 	if len(l.texts) == 0 {
@@ -114,13 +118,7 @@ func (l layout) above() vg.Length {
 
 // draw fills a canvas that is as large as the layout.
 func (l layout) draw(c draw.Canvas) {
-	c.SetColor(grey(255))
-	c.Fill(c.Rectangle.Path())
-	c = draw.Crop(c, margin, -margin, margin, -margin)
-	for _, t := range l.texts {
-		t.draw(c, vg.Point{X: c.Min.X, Y: c.Max.Y})
-		c.Max.Y -= t.height()
-	}
+	c = below(c, l.texts)
 	l.legend.draw(c)
 	c = draw.Crop(c, l.y.height()+beside, 0, l.legend.height()+between+l.x.height(),
 		-l.above()-flagsHeight(l.flags))

@@ -54,6 +54,9 @@ type Bars struct {
 // bar.
 type Value struct{ Y, Low, High float64 }
 
+// At returns the value as a point of a line.
+func (v Value) At(x float64) Point { return Point{x, v.Y, v.Low, v.High} }
+
 // Level is a dotted line across the chart.
 type Level struct {
 	Name string // For the legend.

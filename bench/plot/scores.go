@@ -47,10 +47,7 @@ func (s Style) SaveScores(dir, name string, scores Scores) error {
 	}
 	names, width := scores.names(), max(s.width(), vg.Length(scores.LeastWidth())*vg.Inch)
 	texts := s.heading(p.Title, p.Conditions, width-2*margin)
-	height := 2*margin + scoreHead + vg.Length(len(scores.Rows))*scoreRow
-	for _, t := range texts {
-		height += t.height()
-	}
+	height := 2*margin + scoreHead + vg.Length(len(scores.Rows))*scoreRow + heightOf(texts)
 	return page{width, height, func(c draw.Canvas) { scores.draw(below(c, texts), names) }}.save(dir, name,
 		func(w io.Writer) error { return csv.NewWriter(w).WriteAll(lines) }, p.caption)
 }

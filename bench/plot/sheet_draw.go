@@ -45,10 +45,7 @@ func (s Style) laySheet(sheet Sheet) (page, error) {
 		l.heads, l.head = append(l.heads, head), max(l.head, head.height())
 	}
 	height := 2*margin + 3*between + l.head + vg.Length(len(sheet.Rows))*(panelHeight+rowApart) + legrow
-	for _, t := range l.texts {
-		height += t.height()
-	}
-	return page{width, height, l.draw}, nil
+	return page{width, height + heightOf(l.texts), l.draw}, nil
 }
 
 // leastWidth is the width at which no text runs into its neighbour, or out of the page.

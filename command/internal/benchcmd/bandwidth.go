@@ -1,6 +1,7 @@
 package benchcmd
 
 import (
+	"io"
 	"slices"
 
 	"paxon/bench"
@@ -9,7 +10,7 @@ import (
 )
 
 // planBandwidths reads the rates of the links. Of all variants, it leaves out those that bypass the links.
-func (o *Options) planBandwidths() error {
+func (o *Options) planBandwidths() (err error) {
 	if !o.given("bandwidth") {
 		return nil
 	}
@@ -24,21 +25,16 @@ func (o *Options) planBandwidths() error {
 		}
 		d.Bandwidths = append(d.Bandwidths, int64(rate))
 	}
-	if slices.Equal(d.Variants, []string{cli.Everything}) {
-		d.Variants = slices.DeleteFunc(o.Program.Catalog.Names(), func(name string) bool {
-			v, err := o.Program.Catalog.ByName(name)
-			return err == nil && (v.Disks || v.Rows)
-		})
+	if _, all := o.variantNames(); all {
+		d.Variants, err = o.fitting(io.Discard, inPlaces)
 	}
-	return nil
+	return err
 }
 
 // checkLinks refuses another system that cannot run on the links, or with the processes, of the flags.
 func (o *Options) checkLinks(peer bench.SystemInfo) error {
-	for _, flag := range []string{"rtt", "bandwidth"} {
-		if o.given(flag) && peer.Direct != "" && len(o.faults) == 0 {
-			return cli.Usagef("--%s and --peer %s: expected another system: %s", flag, peer.Name, peer.Direct)
-		}
+	if flag := o.firstOf("rtt", "bandwidth"); flag != "" && peer.Direct != "" && len(o.faults) == 0 {
+		return cli.Usagef("--%s and --peer %s: expected another system: %s", flag, peer.Name, peer.Direct)
 	}
 	n := o.Dimensions.Processes
 	if !slices.Equal(n, []int{peerProcesses}) && (!peer.AnyNumber || len(o.faults) > 0) {

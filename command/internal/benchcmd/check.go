@@ -79,11 +79,9 @@ func (o *Options) conclude(charts []figures.Chart, out io.Writer) error {
 
 // checkTables simulates tables, and records or compares them. Nothing is measured on this machine.
 func (o *Options) checkTables(ctx context.Context, out io.Writer) error {
-	for _, flag := range o.Given {
-		if !slices.Contains([]string{"table", "check", "record", "expected"}, flag) {
-			return cli.Usagef("--check or --record with --table and --%s: expected no other flag, "+
-				"because only simulated values are compared", flag)
-		}
+	if flag := o.otherThan("table", "check", "record", "expected"); flag != "" {
+		return cli.Usagef("--check or --record with --table and --%s: expected no other flag, "+
+			"because only simulated values are compared", flag)
 	}
 	names := tables.SimulatedNames()
 	if o.Table != cli.Everything {

@@ -42,31 +42,17 @@ func faultsIn(list string) (faults []bench.Fault) {
 
 // planFaults sets the flags that were not given.
 func (o *Options) planFaults() error {
-	for _, flag := range []string{"at", "quick"} {
-		if o.given(flag) {
-			return cli.Usagef("--kill %s and --%s: expected one of them, because faults have one client, "+
-				"and are short", o.Kill, flag)
-		}
+	if flag := o.firstOf("at", "quick"); flag != "" {
+		return cli.Usagef("--kill %s and --%s: expected one of them, because faults have one client, "+
+			"and are short", o.Kill, flag)
 	}
 	c := &o.Bench
-	if !o.given("duration") {
-		c.Duration = faultDuration
-	}
-	if !o.given("warm-up") {
-		c.WarmUp = faultWarmUp
-	}
-	if !o.given("repeat") {
-		c.Repeat = faultRepeat
-	}
-	if !o.given("timeline") {
-		c.Timeline = max(faultSlice, c.Duration/faultSlices)
-	}
-	if !o.given("fsync") {
-		o.Fsync = "on"
-	}
-	if !o.given("outstanding") && !o.given("rate") {
-		o.Dimensions.Outstandings = []int{1}
-	}
+	byDefault(o, &c.Duration, faultDuration, "duration")
+	byDefault(o, &c.WarmUp, faultWarmUp, "warm-up")
+	byDefault(o, &c.Repeat, faultRepeat, "repeat")
+	byDefault(o, &c.Timeline, max(faultSlice, c.Duration/faultSlices), "timeline")
+	byDefault(o, &o.Fsync, "on", "fsync")
+	byDefault(o, &o.Dimensions.Outstandings, []int{1}, "outstanding", "rate")
 	if o.Plots != "" && (c.Timeline <= 0 || c.Timeline > c.Duration/4) {
 		return cli.Usagef("--timeline %v and --plots: expected more than 0, and at most a quarter of "+
 			"--duration", c.Timeline)

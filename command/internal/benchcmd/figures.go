@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 
 	"github.com/schollz/progressbar/v3"
 
@@ -30,11 +29,8 @@ func forFigures() []string {
 
 // planFigures makes of the flags what --figure measures.
 func (o *Options) planFigures(notes io.Writer) (c figures.Config, err error) {
-	for _, flag := range o.Given {
-		if !slices.Contains(forFigures(), flag) {
-			return c, cli.Usagef("--figure and --%s: expected one of them, because a figure has its own",
-				flag)
-		}
+	if flag := o.otherThan(forFigures()...); flag != "" {
+		return c, cli.Usagef("--figure and --%s: expected one of them, because a figure has its own", flag)
 	}
 	if c.Figures, err = figures.ByName(o.Figure); err != nil {
 		return c, cli.Usagef("--%w", err)
@@ -75,7 +71,7 @@ func (o *Options) runFigures(ctx context.Context, out, notes io.Writer) (err err
 	if o.Check {
 		tables = io.Discard // The comparison takes its place.
 	}
-	results, err := newResults(o.JSON, tables)
+	results, err := textOrJSON[figures.Chart](tables, o.JSON)
 	if err != nil {
 		return err
 	}

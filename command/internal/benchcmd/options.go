@@ -47,6 +47,28 @@ const both = "both"
 
 func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag) }
 
+// firstOf returns the first of some flags that is given, and otherThan the first given one that is not among
+// them. Both return "" if there is none.
+func (o *Options) firstOf(flags ...string) string { return first(flags, o.given) }
+
+func (o *Options) otherThan(flags ...string) string {
+	return first(o.Given, func(flag string) bool { return !slices.Contains(flags, flag) })
+}
+
+func first(flags []string, is func(string) bool) string {
+	if i := slices.IndexFunc(flags, is); i >= 0 {
+		return flags[i]
+	}
+	return ""
+}
+
+// byDefault sets the value of a flag, unless one of some flags is given.
+func byDefault[T any](o *Options, value *T, to T, flags ...string) {
+	if o.firstOf(flags...) == "" {
+		*value = to
+	}
+}
+
 // extendsWarmUp reports whether a warm-up may go on for the first window: no flag has fixed its time.
 func (o *Options) extendsWarmUp() bool { return !o.given("warm-up") && !o.Quick }
 
@@ -93,7 +115,7 @@ func (o *Options) planResume() error {
 
 // Plan completes the configuration with the flags, and checks it. The error is a *cli.UsageError.
 func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
-	all := slices.Equal(o.Dimensions.Variants, []string{cli.Everything})
+	_, all := o.variantNames()
 	if err := o.planStudy(); err != nil {
 		return err
 	}
@@ -163,9 +185,7 @@ func (o *Options) planDimensions() error {
 	default:
 		return cli.Usagef("--fsync %q: expected on, off or both", o.Fsync)
 	}
-	if slices.Equal(d.Variants, []string{cli.Everything}) {
-		d.Variants = o.Program.Catalog.Names()
-	}
+	d.Variants, _ = o.variantNames()
 	if !o.given("processes") && !o.given("rtt") {
 		o.outnumberLiars()
 	}
@@ -240,10 +260,8 @@ const (
 
 // refuseTimes refuses flags that --quick chooses itself.
 func (o *Options) refuseTimes() error {
-	for _, flag := range []string{"duration", "warm-up"} {
-		if o.given(flag) {
-			return cli.Usagef("--quick and --%s: expected one of them", flag)
-		}
+	if flag := o.firstOf("duration", "warm-up"); flag != "" {
+		return cli.Usagef("--quick and --%s: expected one of them", flag)
 	}
 	return nil
 }

@@ -21,10 +21,8 @@ type PictureOptions struct {
 
 // planPictures makes of the flags how pictures look.
 func (o *Options) planPictures() error {
-	for _, flag := range []string{"width", "no-title"} {
-		if o.given(flag) && o.Plots == "" {
-			return cli.Usagef("--%s without --plots: expected --plots DIR too, which draws pictures", flag)
-		}
+	if flag := o.firstOf("width", "no-title"); flag != "" && o.Plots == "" {
+		return cli.Usagef("--%s without --plots: expected --plots DIR too, which draws pictures", flag)
 	}
 	o.style = plot.Style{NoTitle: o.NoTitle}
 	if !o.given("width") {

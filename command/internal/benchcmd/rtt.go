@@ -4,12 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"paxon/bench/regions"
 	"paxon/bench/rtt"
 	"paxon/bench/tables"
 	"paxon/command/internal/cli"
+	"paxon/seasons"
 )
 
 // RoundTripOptions are the distances between processes.
@@ -33,13 +33,14 @@ func (o *Options) readRoundTrips() (err error) {
 }
 
 // planPlaces completes the configuration of tables with --rtt, and with the flags that need it.
-func (o *Options) planPlaces(c *tables.Config, notes io.Writer) error {
+func (o *Options) planPlaces(c *tables.Config, notes io.Writer) (err error) {
 	c.Catalog = o.Program.Catalog
 	if o.Table == "regions" {
 		return o.planRegions(c)
 	}
 	if o.Table == tables.SeasonsTable && o.given("variant") && !o.given("rtt") {
-		return o.addSeasons(c)
+		c.Variants, err = o.fitting(notes, func(v seasons.Variant) error { return v.Check(v.Usual(3)) })
+		return err
 	}
 	if !o.given("rtt") {
 		if o.given("variant") {
@@ -56,37 +57,17 @@ func (o *Options) planPlaces(c *tables.Config, notes io.Writer) error {
 	}
 	c.RoundTrips, c.Scale = o.RoundTrips, 1
 	c.SimulatedOnly = o.Scale == simulatedOnly
-	if !o.given("variant") {
-		return nil
+	if o.given("variant") {
+		c.Variants, err = o.fitting(notes, o.checkPlaces)
 	}
-	all := slices.Equal(o.Dimensions.Variants, []string{cli.Everything})
-	names := o.Dimensions.Variants
-	if all {
-		names = o.Program.Catalog.Names()
-	}
-	for _, name := range names {
-		err := o.checkPlaces(name)
-		if err != nil && !all {
-			return cli.Usagef("--variant %s: %w", name, err)
-		}
-		if err != nil {
-			cli.Say(notes, "%s: skipped: %s: %v\n", o.Program.Name, name, err)
-			continue
-		}
-		if !slices.Contains(c.Variants, name) {
-			c.Variants = append(c.Variants, name)
-		}
-	}
-	return nil
+	return err
 }
 
 // planRegions completes the configuration of the table regions.
-func (o *Options) planRegions(c *tables.Config) error {
-	for _, flag := range o.Given {
-		if !slices.Contains([]string{"table", "rtt", "variant", "json", "plots", "width", "no-title"}, flag) {
-			return cli.Usagef("--table regions and --%s: expected one of them, because this table is "+
-				"simulated with loads of its own", flag)
-		}
+func (o *Options) planRegions(c *tables.Config) (err error) {
+	if flag := o.otherThan("table", "rtt", "variant", "json", "plots", "width", "no-title"); flag != "" {
+		return cli.Usagef("--table regions and --%s: expected one of them, because this table is "+
+			"simulated with loads of its own", flag)
 	}
 	if err := o.readRoundTrips(); err != nil {
 		return err
@@ -95,32 +76,22 @@ func (o *Options) planRegions(c *tables.Config) error {
 	if err := regions.Check(c.RoundTrips); err != nil && o.given("rtt") {
 		return cli.Usagef("--rtt %s: %w", o.RTT, err)
 	}
-	if o.given("variant") && !slices.Equal(o.Dimensions.Variants, []string{cli.Everything}) {
-		c.Variants = o.Dimensions.Variants
+	if _, all := o.variantNames(); all || !o.given("variant") {
+		return nil
 	}
-	for _, name := range c.Variants {
-		v, err := c.Catalog.ByName(name)
-		if err == nil && o.given("rtt") {
-			err = regions.Fits(v, len(c.RoundTrips.Names))
+	c.Variants, err = o.fitting(io.Discard, func(v seasons.Variant) error {
+		if !o.given("rtt") {
+			return nil
 		}
-		if err != nil {
-			return cli.Usagef("--variant %s: %w", name, err)
-		}
-	}
-	return nil
+		return regions.Fits(v, len(c.RoundTrips.Names))
+	})
+	return err
 }
 
 // checkPlaces says why a variant cannot have a process in each place.
-func (o *Options) checkPlaces(variant string) error {
-	v, err := o.Program.Catalog.ByName(variant)
-	if err != nil {
+func (o *Options) checkPlaces(v seasons.Variant) error {
+	if err := inPlaces(v); err != nil {
 		return err
-	}
-	if v.Disks {
-		return regions.ErrDisks
-	}
-	if v.Rows {
-		return regions.ErrTable
 	}
 	if err := v.Check(len(o.RoundTrips.Names)); err != nil {
 		return fmt.Errorf("%d places in %s: %w", len(o.RoundTrips.Names), o.RTT, err)

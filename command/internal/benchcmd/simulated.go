@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -37,18 +36,14 @@ func forSimulations() []string {
 // checkSimulated refuses the flags that a simulation cannot honour, and those that need one.
 func (o *Options) checkSimulated() error {
 	if !o.Simulated {
-		for _, flag := range []string{"costs", "slow"} {
-			if o.given(flag) {
-				return cli.Usagef("--%s without --simulated: expected both", flag)
-			}
+		if flag := o.firstOf("costs", "slow"); flag != "" {
+			return cli.Usagef("--%s without --simulated: expected both", flag)
 		}
 		return nil
 	}
-	for _, flag := range o.Given {
-		if !slices.Contains(forSimulations(), flag) {
-			return cli.Usagef("--simulated and --%s: expected one of them, because a simulation has one "+
-				"run of each point, and no real processes", flag)
-		}
+	if flag := o.otherThan(forSimulations()...); flag != "" {
+		return cli.Usagef("--simulated and --%s: expected one of them, because a simulation has one "+
+			"run of each point, and no real processes", flag)
 	}
 	switch {
 	case o.given("arrivals") && len(o.Rates) == 0 && !o.Curve:
@@ -106,7 +101,7 @@ func (o *Options) runSimulated(ctx context.Context, out, notes io.Writer) error 
 	if err := o.Plan(ctx, notes); err != nil {
 		return err
 	}
-	results, err := newResults(o.JSON, out)
+	results, err := textOrJSON[bench.Prediction](out, o.JSON)
 	if err != nil {
 		return err
 	}

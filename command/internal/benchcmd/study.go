@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"paxon/bench"
-	"paxon/bench/regions"
 	"paxon/command/internal/cli"
 )
 
@@ -52,10 +51,8 @@ func (o *Options) planStudy() error {
 	if err := o.planBandwidths(); err != nil {
 		return err
 	}
-	for _, flag := range []string{"outstanding", "callers"} {
-		if o.Curve && o.given(flag) {
-			return cli.Usagef("--curve and --%s: expected one of them, because a curve is by rates", flag)
-		}
+	if flag := o.firstOf("outstanding", "callers"); flag != "" && o.Curve {
+		return cli.Usagef("--curve and --%s: expected one of them, because a curve is by rates", flag)
 	}
 	return o.planHosts()
 }
@@ -91,15 +88,9 @@ func cutTime(text string) (who string, after float64, ok bool) {
 
 // watchFault sets the flags that were not given, so that a run shows the time before and after a fault.
 func (o *Options) watchFault() {
-	if !o.given("duration") {
-		o.Bench.Duration = killDuration
-	}
-	if !o.given("timeline") {
-		o.Bench.Timeline = killSlice
-	}
-	if !o.given("outstanding") && !o.given("rate") {
-		o.Dimensions.Outstandings = []int{killLoad}
-	}
+	byDefault(o, &o.Bench.Duration, killDuration, "duration")
+	byDefault(o, &o.Bench.Timeline, killSlice, "timeline")
+	byDefault(o, &o.Dimensions.Outstandings, []int{killLoad}, "outstanding", "rate")
 }
 
 // warmUpTrips is for how many of the longest round trips a load runs at least before it is measured with
@@ -107,7 +98,7 @@ func (o *Options) watchFault() {
 const warmUpTrips = 20
 
 // planDelays puts the processes into the places of --rtt, and the load into one of them.
-func (o *Options) planDelays() error {
+func (o *Options) planDelays() (err error) {
 	if !o.given("rtt") {
 		return nil
 	}
@@ -125,16 +116,14 @@ func (o *Options) planDelays() error {
 			d.Processes = []int{min(len(places), peerProcesses)}
 		}
 	}
-	if err := o.refuseDisks(); err != nil {
+	if o.Dimensions.Variants, err = o.fitting(io.Discard, inPlaces); err != nil {
 		return err
 	}
 	o.Bench.Places = places
 	o.Bench.RoundTrip = func(a, b int) time.Duration { // Further processes go round the places again.
 		return o.RoundTrips.RoundTrip(a%len(places), b%len(places))
 	}
-	if !o.given("warm-up") {
-		o.Bench.WarmUp = max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest())
-	}
+	byDefault(o, &o.Bench.WarmUp, max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest()), "warm-up")
 	if o.LoadFrom == "" {
 		return nil
 	}
@@ -142,30 +131,6 @@ func (o *Options) planDelays() error {
 	if o.Bench.LoadPlace < 0 {
 		return cli.Usagef("--load-from %s: expected one of %s", o.LoadFrom, strings.Join(places, ", "))
 	}
-	return nil
-}
-
-// refuseDisks refuses variants with shared disks, and leaves them out of all variants.
-func (o *Options) refuseDisks() error {
-	d := &o.Dimensions
-	all := slices.Equal(d.Variants, []string{cli.Everything})
-	if all {
-		d.Variants = o.Program.Catalog.Names()
-	}
-	var kept []string
-	for _, name := range d.Variants {
-		v, err := o.Program.Catalog.ByName(name)
-		if err == nil && v.Disks && !all {
-			return cli.Usagef("--variant %s: %w", name, regions.ErrDisks)
-		}
-		if err == nil && v.Rows {
-			return cli.Usagef("--variant %s: %w", name, regions.ErrTable)
-		}
-		if err != nil || !v.Disks {
-			kept = append(kept, name)
-		}
-	}
-	d.Variants = kept
 	return nil
 }
 

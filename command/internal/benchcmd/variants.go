@@ -7,9 +7,50 @@ import (
 
 	"paxon/bench"
 	"paxon/bench/figures"
+	"paxon/bench/regions"
 	"paxon/command/internal/cli"
 	"paxon/seasons"
 )
+
+// variantNames returns the names of --variant, and whether they stand for all.
+func (o *Options) variantNames() (names []string, all bool) {
+	if slices.Equal(o.Dimensions.Variants, []string{cli.Everything}) {
+		return o.Program.Catalog.Names(), true
+	}
+	return o.Dimensions.Variants, false
+}
+
+// fitting returns the names of --variant, and refuses one that does not fit. Of all variants it leaves such
+// ones out, and says so in the notes.
+func (o *Options) fitting(notes io.Writer, fits func(seasons.Variant) error) (kept []string, err error) {
+	names, all := o.variantNames()
+	for _, name := range names {
+		v, err := o.Program.Catalog.ByName(name)
+		if err == nil {
+			err = fits(v)
+		}
+		switch {
+		case err != nil && !all:
+			return nil, cli.Usagef("--variant %s: %w", name, err)
+		case err != nil:
+			cli.Say(notes, "%s: skipped: %s: %v\n", o.Program.Name, name, err)
+		default:
+			kept = append(kept, name)
+		}
+	}
+	return kept, nil
+}
+
+// inPlaces says why the processes of a variant cannot be apart, as with --rtt or --bandwidth.
+func inPlaces(v seasons.Variant) error {
+	switch {
+	case v.Disks:
+		return regions.ErrDisks
+	case v.Rows:
+		return regions.ErrTable
+	}
+	return nil
+}
 
 // extendFigures gives the figures other numbers of processes, and lines for variants, if the flags say so.
 // The notes have what is left out.
@@ -22,11 +63,7 @@ func (o *Options) extendFigures(c *figures.Config, notes io.Writer) error {
 	if !o.given("variant") {
 		return nil
 	}
-	names := o.Dimensions.Variants
-	all := slices.Equal(names, []string{cli.Everything})
-	if all {
-		names = o.Program.Catalog.Names()
-	}
+	names, all := o.variantNames()
 	var variants []seasons.Variant
 	for _, name := range names {
 		v, err := o.Program.Catalog.ByName(name)

@@ -19,10 +19,8 @@ const recordSize = 1000
 
 // planWorkloads completes what --table measures with workloads.
 func (o *Options) planWorkloads(c *tables.Config) error {
-	for _, flag := range []string{"workload", "distribution"} {
-		if o.given(flag) && !slices.Contains(c.Tables, "kv") {
-			return cli.Usagef("--%s with --table %s: expected --table kv", flag, o.Table)
-		}
+	if flag := o.firstOf("workload", "distribution"); flag != "" && !slices.Contains(c.Tables, "kv") {
+		return cli.Usagef("--%s with --table %s: expected --table kv", flag, o.Table)
 	}
 	for _, name := range o.Workloads {
 		name = strings.TrimPrefix(strings.ToLower(strings.TrimSpace(name)), "workload")
