@@ -185,7 +185,7 @@ func (f Formats) pictures(points []bench.Point) error {
 		files[kind] += csv
 	}
 	for _, p := range points {
-		if !Drawn(files["throughput"], p.PerSecond.Median) || !Drawn(files["latency"], p.P50.Median*1e6) {
+		if !Drawn(files["throughput"], p.PerSecond.Median) || !Drawn(files["latency"], p.P50.Median*1e3) {
 			return fmt.Errorf("I11: no picture has %g messages/s and %g s", p.PerSecond.Median, p.P50.Median)
 		}
 	}

@@ -91,7 +91,7 @@ func rightFormats(t *testing.T) Formats {
 	require.NoError(t, report.Table(&table))
 	require.NoError(t, report.JSON(&lines))
 	require.NoError(t, report.Benchstat(&benchstat))
-	pictures := map[string]string{"throughput.csv": ",multi,100\n,paxos,50\n", "latency.csv": ",both,20000\n"}
+	pictures := map[string]string{"throughput.csv": ",multi,100\n,paxos,50\n", "latency.csv": ",both,20\n"}
 	return Formats{table.String(), lines.String(), benchstat.String(), pictures}
 }
 
