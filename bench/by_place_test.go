@@ -96,7 +96,7 @@ func TestTheTimelineFollowsALoadThatMoves(t *testing.T) {
 	p, err := Simulation{}.Run(t.Context(), c)
 	require.NoError(t, err)
 	picture := p.report().pictures()["timeline-mean"]
-	assert.Equal(t, []plot.Mark{{Name: "to C", X: 1}, {Name: "to B", X: 2}}, picture.Marks)
+	assert.Equal(t, []plot.Mark{{Name: "at A"}, {Name: "to C", X: 1}, {Name: "to B", X: 2}}, picture.Marks)
 	for slice, want := range map[int]float64{1: 20, 3: 80, 5: 40} {
 		assert.InDelta(t, want, picture.Lines[0].Points[slice].Y, 1, slice)
 	}

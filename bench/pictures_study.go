@@ -82,8 +82,9 @@ func (r Report) overTime(title, label string, log bool, of func(Instant) float64
 		p.Marks = append(p.Marks, plot.Mark{Name: crash.who() + " killed", X: crash.At})
 	}
 	at := r.Points[0].At
-	if !slices.ContainsFunc(r.Points, func(p Point) bool { return p.At != at }) {
+	if at.moves() && !slices.ContainsFunc(r.Points, func(p Point) bool { return p.At != at }) {
 		stages := strings.Split(string(at), thenAt)
+		p.Marks = append(p.Marks, plot.Mark{Name: "at " + stages[0]})
 		for i, name := range stages[1:] {
 			begins := r.Conditions.Duration * float64(i+1) / float64(len(stages))
 			p.Marks = append(p.Marks, plot.Mark{Name: "to " + name, X: begins})

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,4 +48,26 @@ func TestBarsBeginWithTheMostMessages(t *testing.T) {
 		require.Contains(t, p.Title, "by variant")
 		require.Contains(t, p.Conditions, "64 messages in flight")
 	}
+}
+
+func TestEachVariantHasBarsOfItsOwn(t *testing.T) {
+	names := func(variants []string, fsync ...bool) (all []string) {
+		r := pictured(Dimensions{
+			Processes: []int{3}, Variants: variants, Fsync: fsync, Sizes: []int{16}, Outstandings: []int{64},
+		}.Settings())
+		for _, bars := range r.pictures()["latency"].Bars {
+			all = append(all, bars.Name)
+		}
+		return all
+	}
+	two := []string{"paxos", "fall"}
+	require.Equal(t, two, names(two, true))
+	require.Equal(t, []string{"paxos, fsync on", "paxos, fsync off", "fall, fsync on", "fall, fsync off"},
+		names(two, true, false))
+	require.Equal(t, []string{"fsync off", "fsync on"}, names(two[:1], true, false))
+	var many []string
+	for i := range mostLines + 1 {
+		many = append(many, fmt.Sprint("variant", i))
+	}
+	require.Equal(t, []string{""}, names(many, true), "a picture has no more colours and patterns")
 }

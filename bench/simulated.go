@@ -66,9 +66,12 @@ func (s Simulation) Check(c Config) error {
 	if s.Slow.Times < 2 || s.Slow.Times > mostSlowness {
 		return wrong("slow", s.Slow.Times, fmt.Sprintf("2 to %d times as slow", mostSlowness))
 	}
+	if !(s.Slow.After >= 0 && s.Slow.After <= 1) {
+		return wrong("slow", fmt.Sprintf("at %g%%", 100*s.Slow.After), "0% to 100% of --duration")
+	}
 	for _, setting := range c.Settings {
-		if err := c.checkStruck("slow", s.Slow.Who, s.Slow.After, setting.Processes); err != nil {
-			return err
+		if !c.strikes(s.Slow.Who, setting.Processes) {
+			return wrong("slow", s.Slow.Who, "leader, other, "+c.names(setting.Processes))
 		}
 	}
 	return nil

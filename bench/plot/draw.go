@@ -142,7 +142,7 @@ func (l layout) draw(c draw.Canvas) {
 func wrap(all string, style text.Style, width vg.Length) []string {
 	var lines []string
 	line := ""
-	for word := range strings.FieldsSeq(all) {
+	for _, word := range words(all) {
 		longer := strings.TrimSpace(line + " " + word)
 		if line != "" && style.Width(longer) > width {
 			lines = append(lines, line)
@@ -154,4 +154,16 @@ func wrap(all string, style text.Style, width vg.Length) []string {
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+// words cuts a text at its spaces, but leaves a percent sign with its number.
+func words(of string) (all []string) {
+	for word := range strings.FieldsSeq(of) {
+		if last := len(all) - 1; last >= 0 && word[0] == '%' {
+			all[last] += " " + word
+		} else {
+			all = append(all, word)
+		}
+	}
+	return all
 }

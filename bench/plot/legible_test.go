@@ -82,3 +82,12 @@ func TestBarsOfNothing(t *testing.T) {
 		})
 	}
 }
+
+func TestAPercentSignStaysWithItsNumber(t *testing.T) {
+	p := lines()
+	p.Conditions = strings.Repeat("90 %, ", 100)
+	for _, pad := range []string{"", "ii", "iiii", "iiiiii"} {
+		p.Title = pad + strings.Repeat(" 90 %", 40)
+		require.NotContains(t, svg(t, p), ">%")
+	}
+}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"image/color"
 	"math"
-	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/text"
@@ -52,7 +51,7 @@ func (s Style) laySheet(sheet Sheet) (page, error) {
 func (s Sheet) leastWidth() vg.Length {
 	var panel vg.Length
 	for _, name := range s.Columns {
-		for word := range strings.FieldsSeq(name) {
+		for _, word := range words(name) {
 			panel = max(panel, headStyle().Width(word)+textApart-panelApart)
 		}
 	}

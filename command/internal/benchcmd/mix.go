@@ -53,6 +53,10 @@ func (o *Options) planMixes() error {
 					return cli.Usagef("--%s %q: expected 0 to 100 percent", list.flag, text)
 				}
 				list.set(&m, share)
+				if slices.Contains(more, m) {
+					return cli.Usagef("--%s %s: expected each share once", list.flag,
+						strings.Join(list.shares, ","))
+				}
 				more = append(more, m)
 			}
 		}

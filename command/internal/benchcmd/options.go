@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"paxon/bench"
@@ -79,6 +80,9 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	if err := errors.Join(o.planCheck(), o.planPictures(), o.planResume()); err != nil {
 		return err
+	}
+	if o.given("distribution") && strings.TrimSpace(o.Distribution) == "" {
+		return cli.Usagef("--distribution %q: expected a name, such as uniform or zipfian", o.Distribution)
 	}
 	o.warn(notes)
 	switch {
