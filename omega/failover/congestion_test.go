@@ -94,7 +94,9 @@ func TestAFrozenLeaderIsReplacedAfterLongMessages(t *testing.T) {
 func TestDoubtIsBackAfterTheCongestion(t *testing.T) {
 	c := started(t, 3)
 	c.clog(20*ms, ms, fromLeader, func() { c.at(2).Arriving(1) })
+	c.waiting = false // A leader that stayed silent while requests wait would be pinged later and later.
 	c.run(interval + 10*ms)
+	c.waiting = true
 	c.pause(true, 1)
 	c.run(15 * ms)
 	require.Equal(t, ids{2, 2}, c.trusted(2, 3))

@@ -1,13 +1,16 @@
 package failover
 
 import (
+	"slices"
+
 	"paxon/omega"
 	"paxon/process"
 )
 
 // How followers find out that their leader has frozen. Here p1 leads, and a message waits at p3:
 //
-//	p3             no packet of p1 has come for its patience: it doubts p1
+//	p3 → p1        no packet of p1 has come for about half of the patience: a ping, which p1 would answer
+//	p3             none has come for the whole patience: it doubts p1
 //	p3 → all       probe, which rallies the other followers
 //	p2 → all       answer to p3, and a probe of its own
 //	p3 → p2        answer
@@ -16,6 +19,10 @@ import (
 //
 // Any packet of the leader ends the doubt, so latency alone never deposes. Time is counted in ticks, and each
 // tick arms the next. So a pause of the doubting process itself counts as one tick.
+//
+// A healthy leader is often silent: it waits for a distant quorum or a slow disk, or its WRITEs come through
+// other followers. A ping is a probe of the leader alone. It finds that out with two packets, where a doubt
+// takes two for each pair of processes.
 
 const (
 	// leastPatience is in ticks.
@@ -26,6 +33,12 @@ const (
 	samples = 4
 	// fine is the unit of the noise in parts of a tick. The noise loses one part in fade with each interval.
 	fine, fade = 256, 128
+	// noisePeers is how many other followers measure the noise. One alone might be slow itself.
+	noisePeers = 2
+	// mostBackoff bounds the wait for a ping at 32 ticks, which is just above the default interval.
+	mostBackoff = 5
+	// The answer to a ping has half of the patience, which covers a usual one, and one part in jitter more.
+	jitter = 16
 )
 
 // probeBits gives each incarnation higher numbers of probes than the one before. A peer repeats its last
@@ -38,14 +51,20 @@ type doubt struct {
 	now     int // In ticks. It stands still while nothing is measured.
 	quiet   int // The ticks since the last packet of the leader in which a request has waited.
 
+	pinged bool // Since that packet.
+	// A ping needs a silence of at least 2^backoff ticks. Each ping doubles that, and each interval halves
+	// it. So it settles at the usual silence of the leader, with one ping in an interval.
+	backoff int
+
 	of      process.ID // The doubted leader, 0 if there is no doubt.
 	since   int
 	rallies bool // This process has begun the doubt.
 	silent  bool
 
-	left   int    // So many more doubts may begin in this interval.
-	waited bool   // A request has waited in this interval.
-	probes uint64 // The number of the last probe.
+	left   int          // So many more pings and doubts may begin in this interval.
+	waited bool         // A request has waited in this interval.
+	probes uint64       // The number of the last probe.
+	near   []process.ID // The other followers that measure the noise.
 
 	doublings int // Of the patience.
 	calm      int // Intervals with deliveries since the last change of doublings.
@@ -110,9 +129,13 @@ func (f *Part) tick() {
 	if waiting {
 		d.quiet, d.waited = d.quiet+1, true
 	} else {
-		d.quiet = 0
+		d.quiet, d.pinged = 0, false
 	}
-	if patience, ok := f.patience(); ok && d.of == 0 && d.quiet > patience {
+	switch patience, ok := f.patience(); {
+	case !ok || d.of != 0:
+	case !d.pinged:
+		f.ping(patience)
+	case d.quiet > patience:
 		f.beginDoubt(true)
 	}
 	f.judge()
@@ -122,8 +145,24 @@ func (f *Part) tick() {
 	}
 }
 
-// patience is in ticks, and is spent twice: before the probe, and for the answer. It follows the slowest
-// recent answer of the quickest other follower. Of the leader only the quickest answer counts, or its limp
+// ping probes the leader if that is due: so early that the answer can come before the patience ends.
+func (f *Part) ping(patience int) {
+	d := &f.doubt
+	due := patience + 1 - patience/2 - patience/jitter
+	if d.quiet < max(due, 1<<d.backoff) || d.left == 0 {
+		return
+	}
+	if h, ok := f.Heartbeat(); ok {
+		d.left--
+		d.backoff = min(d.backoff+1, mostBackoff)
+		d.pinged, d.quiet = true, due // The answer to a late ping gets its time too.
+		f.probe(f.peer(f.trusted))
+		f.sendTo(f.trusted, h, true)
+	}
+}
+
+// patience is in ticks, and is spent twice: before the doubt, and for the answer. It follows the slowest
+// recent answer of the quickest near follower. Of the leader only the quickest answer counts, or its limp
 // would become normal. If the time-out is as good, or the links of the leader are full, ok is false.
 func (f *Part) patience() (ticks int, ok bool) {
 	noise, distance := -1, 0
@@ -132,7 +171,8 @@ func (f *Part) patience() (ticks int, ok bool) {
 		case o == nil:
 		case p == f.trusted:
 			distance = o.probes.distance
-		case o.probes.answers > 0 && (noise < 0 || o.probes.noise < noise):
+		case o.probes.answers == 0 || !slices.Contains(f.doubt.near, p):
+		case noise < 0 || o.probes.noise < noise:
 			noise = o.probes.noise
 		}
 	}
@@ -166,7 +206,8 @@ func (f *Part) beginDoubt(rallies bool) bool {
 func (f *Part) acquit() {
 	d := &f.doubt
 	f.stale = f.stale || d.silent
-	d.of, d.rallies, d.silent, d.quiet = 0, false, false, 0
+	d.of, d.rallies, d.silent = 0, false, false
+	d.quiet, d.pinged = 0, false
 }
 
 // probe makes the next heartbeat to a peer ask for an answer at once.
@@ -244,24 +285,38 @@ func (f *Part) quorum(agrees func(o *peer) bool) bool {
 	return f.hooks.Enough.Both(voters, some)
 }
 
-// ageDoubt precedes each regular heartbeat. That heartbeat probes new peers, and all while requests wait. So
-// the patience knows the noise of the present load before the first doubt. It probes the leader while a
-// process tells of congestion.
+// nearest returns the other followers with the quickest answers, at most noisePeers.
+func (f *Part) nearest() []process.ID {
+	others := slices.DeleteFunc(slices.Clone(f.net.All()), func(p process.ID) bool {
+		o := f.speaker(p)
+		return o == nil || p == f.trusted || o.probes.answers == 0
+	})
+	slices.SortStableFunc(others, func(p, q process.ID) int {
+		return f.known(p).probes.distance - f.known(q).probes.distance
+	})
+	return others[:min(len(others), noisePeers)]
+}
+
+// ageDoubt precedes each regular heartbeat. That heartbeat probes new peers, and the nearest followers while
+// requests wait. So the patience knows the noise of the present load before the first doubt. It probes the
+// leader while a process tells of congestion.
 func (f *Part) ageDoubt() {
 	d := &f.doubt
+	d.near = f.nearest()
 	for _, p := range f.net.All() {
 		o := f.speaker(p)
 		if o == nil {
 			continue
 		}
 		o.probes.noise -= (o.probes.noise + fade - 1) / fade
-		sample := o.probes.answers < samples || d.waited && p != f.trusted ||
+		sample := o.probes.answers < samples || d.waited && slices.Contains(d.near, p) ||
 			p == f.trusted && f.anyCongestionTold()
 		if f.founded && f.doubts() && d.of == 0 && o.probes.open == 0 && sample {
 			f.probe(o)
 		}
 	}
 	d.left, d.waited = mostDoubts, false
+	d.backoff = max(d.backoff-1, 0)
 	if d.doublings == 0 || f.hooks.Progress == nil {
 		return
 	}

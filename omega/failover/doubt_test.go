@@ -1,7 +1,9 @@
 package failover_test
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -156,4 +158,55 @@ func TestAProcessWhoseStorageHangsAnswersNoProbe(t *testing.T) {
 	s.hangs = true
 	s.say(3, standing{Probe: 1})
 	require.Zero(t, s.early)
+}
+
+// untilPing lets a request wait, and counts the ticks until the process probes its leader.
+func (s *solo) untilPing() int {
+	s.waiting = true
+	delete(s.told, 1)
+	return s.until(func() bool { return s.told[1].Probe != 0 })
+}
+
+func TestAPingThatTheLeaderAnswersSparesTheOthersADoubt(t *testing.T) {
+	s := among(2, 5)
+	require.Equal(t, 3, s.untilPing())
+	s.hear(1)
+	require.Equal(t, 3, s.untilPing())
+	require.Zero(t, s.early)
+	require.Equal(t, 1, s.until(s.doubts), "the doubt comes no later than without a ping")
+}
+
+func TestEachPingDoublesTheSilenceThatTheNextOneNeeds(t *testing.T) {
+	s := among(2, 3)
+	for _, ticks := range []int{3, 3, 4, 8, 16} {
+		s.hear(1)
+		require.Equal(t, ticks, s.untilPing())
+	}
+	require.Equal(t, 1, s.until(s.doubts), "a late ping has its time too")
+	s.waiting = false
+	s.hear(1, 3)
+	s.intervals(4)
+	require.Equal(t, 3, s.untilPing())
+}
+
+func TestOnlyTheTwoNearestFollowersMeasureTheNoise(t *testing.T) {
+	c := started(t, 5, func(c *cluster) {
+		c.delay = func(from, to process.ID) time.Duration {
+			if from == 3 || to == 3 {
+				return 3 * ms
+			}
+			return step
+		}
+	})
+	c.waiting = true
+	var probed ids
+	for end := c.now + 3*interval; c.now < end; c.run(step) {
+		for _, f := range c.flights {
+			s, _ := failover.ParseStanding(f.beat.Extra(failover.Extra))
+			if f.from == 2 && f.to != 1 && s.Probe != 0 && !slices.Contains(probed, f.to) {
+				probed = append(probed, f.to)
+			}
+		}
+	}
+	require.Equal(t, ids{4, 5}, probed)
 }

@@ -10,7 +10,7 @@ import (
 const (
 	// mostNews is how often a process tells its news between two regular heartbeats.
 	mostNews = 16
-	// mostDoubts is how often it begins to doubt in that time. Each doubt sends a probe.
+	// mostDoubts is how often it pings the leader or begins to doubt in that time. Each sends a probe.
 	mostDoubts = 8
 	// mostAnswers is how many probes of one peer it answers at once in that time. That covers two intervals
 	// of the peer. More arrive after a pause, and the next heartbeat answers them.

@@ -421,3 +421,18 @@ func TestAnswersAreBounded(t *testing.T) {
 	require.Positive(t, c.early)
 	require.LessOrEqual(t, c.early, failover.MostEarly)
 }
+
+// The leader sends nothing but heartbeats, and its round trip varies between 20 and 22 ms.
+func TestAPingAllowsForJitter(t *testing.T) {
+	c := started(t, 3, func(c *cluster) {
+		c.delay = func(_, _ process.ID) time.Duration { return 10 * ms }
+	})
+	c.delay = func(_, _ process.ID) time.Duration { return 10*ms + c.now%(11*step) }
+	c.waiting = true
+	for end := c.now + time.Second; c.now < end; c.run(ms) {
+		for _, f := range c.flights {
+			s, _ := failover.ParseStanding(f.beat.Extra(failover.Extra))
+			require.Zero(t, s.Doubts)
+		}
+	}
+}
