@@ -32,7 +32,7 @@ type catchUp struct {
 	stall    stall
 }
 
-// stall is what this process has seen of its pipes while it delivers nothing. Each peer has a stillness too.
+// stall is what this process has seen of its pipes while it delivers nothing. Each peer has a lag.Stall too.
 type stall struct {
 	at      register.Instance // What nextBatch was at the last heartbeat.
 	deaf    process.ID        // A leader that has not answered.

@@ -62,9 +62,9 @@
 //	What if a message of a client never comes?                  withdraw.go
 //	What ends a duel of leaders?                                duel.go
 //	How does a process catch up over a full link?               feed.go, source.go, catchup.go
-//	Does a process take part in new instances?                  pace.go
+//	Does a process take part in new instances?                  package internal/lag, pace.go
 //	When does a batch wait though the window has room?          pacing.go
-//	How does a voter catch up under a full load?                throttle.go, comeback.go, hold.go
+//	How does a voter catch up under a full load?                package internal/lag, throttle.go, hold.go
 //	How does a process skip instances that were dropped?        install.go
 //	When may history be dropped?                                checkpoint.go, history.go
 //	How do the members change?                                  package members, members_*.go

@@ -7,6 +7,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
+	"paxon/tob/internal/lag"
 )
 
 // How a process that is behind gets each missing byte once, over a link that keeps the order of packets
@@ -21,12 +22,9 @@ import (
 //
 // If an UPDATE has passed the link and has not helped, the feed ends. The next PULL begins another one.
 
-// The UPDATEs in flight to one process are at most so many, and have at most so many bytes. A single one may
-// be longer. The bytes fill 1 Gbit/s over a round trip of 130 ms.
-const (
-	feedUpdates = 32
-	feedBytes   = 16 << 20
-)
+// feedUpdates bounds the UPDATEs in flight to one process. They also have at most lag.FeedBytes, unless there
+// is only one.
+const feedUpdates = 32
 
 // feed is the UPDATEs from this process to another one.
 type feed struct {
@@ -118,7 +116,7 @@ func (t *TOB) fill(f *feed) {
 	for _, u := range f.flight {
 		bytes += u.bytes
 	}
-	full := len(f.flight) >= f.room || len(f.flight) > 0 && bytes > feedBytes
+	full := len(f.flight) >= f.room || len(f.flight) > 0 && bytes > lag.FeedBytes
 	if f.reading || f.end == f.until || f.until == 0 && full {
 		return
 	}

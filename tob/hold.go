@@ -25,16 +25,14 @@ func (t *TOB) holdForSilent() {
 
 // hasFallenSilent reports whether a process was still catching up when this leader last heard it.
 func (t *TOB) hasFallenSilent(p process.ID) bool {
-	o := t.peer(p)
-	catchesUp := o.comeback.Value.moves && o.chase.pace == Behind
-	return catchesUp && t.mustPull(p) && !t.hears(p)
+	return t.peer(p).lag.CatchesUp() && t.mustPull(p) && !t.hears(p)
 }
 
 // mustPull reports whether a process lacks more than an UPDATE, and would get a feed from this one.
 func (t *TOB) mustPull(p process.ID) bool {
 	isFeeder := t.leader == t.self && t.Upstream == nil && t.pipe(p) != nil
 	takesFeed := t.takesFeed == nil || t.takesFeed(p)
-	lacks := t.throttle.Value.odometer.since(t.peer(p).next)
+	lacks := t.throttle.BytesSince(t.peer(p).next)
 	return isFeeder && takesFeed && lacks > int64(t.Limits.Update)
 }
 

@@ -45,8 +45,14 @@ func (t *TOB) takePaced(p *pacer, whose Whose, maxBytes int) register.Value {
 	if p.due != 0 && t.pool.Waits(t.clients) && t.halfSpent(p) && p.pauses(t.Pacing) {
 		return nil
 	}
-	if p == &t.pacing.proposals && (t.pacing.long && t.crowded() || t.rests()) {
-		return nil
+	if p == &t.pacing.proposals {
+		if t.pacing.long && t.crowded() {
+			return nil
+		}
+		t.updateThrottle()
+		if t.throttled() {
+			return nil
+		}
 	}
 	batch := t.take(whose, maxBytes)
 	p.taken = p.taken || len(batch) > 0 && t.Pacing != nil

@@ -3,7 +3,6 @@ package tob
 import (
 	"maps"
 	"slices"
-	"time"
 
 	"paxon/process"
 	"paxon/register"
@@ -14,26 +13,6 @@ import (
 // useful bytes arrive. The leader is the preferred source, because only its WRITEs can follow its UPDATEs.
 // A member leaves another feed for it at once. A newcomer first takes the UPDATEs that are in flight. Where
 // followers pass WRITEs on, Parts.Upstream takes the place of the leader.
-
-// These count the regular heartbeats of one process.
-const (
-	// stillBeats are enough to pull, unless another process is the source or the leader.
-	stillBeats = 2
-	// switchBeats are enough in any case. A PULL, a read of the history and the first byte take less.
-	switchBeats = 8
-	// stalledBeats without a delivery make arriving bytes count no more. They may be WRITEs to reject, of a
-	// leader that does not hear this process.
-	stalledBeats = 512
-)
-
-// stillness counts the regular heartbeats of a peer that is ahead, since this process last delivered.
-type stillness struct {
-	stalled int // All of them.
-	still   int // Those since the last bytes that may help, and since the last change of source.
-}
-
-// bunched is the distance of heartbeats that have waited in a link together. They count as one.
-const bunched = time.Millisecond
 
 // source is the process that this one has asked, if that one has what it lacks. Otherwise it is 0.
 func (t *TOB) source() process.ID {
@@ -84,8 +63,8 @@ func (t *TOB) Arriving(from process.ID) {
 		return
 	}
 	for _, p := range t.known() {
-		if s := &t.peer(p).stillness; p != from && s.stalled < stalledBeats {
-			s.still = 0
+		if p != from {
+			t.peer(p).stall.Arriving()
 		}
 	}
 }
@@ -107,24 +86,20 @@ func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 	if t.catchUp.stall.at != t.next || t.deliverable() {
 		t.catchUp.stall.at, t.catchUp.stall.unheard = t.next, 0
 		for _, p := range t.known() {
-			t.peers[p].stillness = stillness{}
+			t.peers[p].stall.End()
 		}
 	}
-	if o.next <= t.next {
-		if o.stillness = (stillness{}); from == t.catchUp.source() {
+	switch {
+	case o.next <= t.next:
+		o.stall.End()
+		if from == t.catchUp.source() {
 			t.catchUp.leaveSource()
 		}
-		return
+	case t.Pacing != nil:
+		o.stall.CountAt(t.Pacing.Now())
+	default:
+		o.stall.Count()
 	}
-	if t.Pacing != nil {
-		now := t.Pacing.Now()
-		if now-o.counted < bunched {
-			return
-		}
-		o.counted = now
-	}
-	o.stillness.stalled = min(o.stillness.stalled+1, stalledBeats)
-	o.stillness.still = min(o.stillness.still+1, switchBeats)
 }
 
 // deliverable reports whether the end of this turn will deliver an instance.
@@ -169,27 +144,25 @@ func (t *TOB) chooseSource(from process.ID) {
 // repeatPull asks the source again if its feed stands still, because the PULL or an UPDATE may be lost. A
 // feed that is meant to run dry gets more time, so that the feeder can take over first.
 func (t *TOB) repeatPull(source process.ID) {
-	still := t.peer(source).stillness.still
-	due := still >= stillBeats && !t.drains()
-	overdue := still >= switchBeats
-	if due || overdue {
+	stall := &t.peer(source).stall
+	if stall.Missing() && !t.drains() || stall.Overdue() {
 		t.Net.Send(source, Pull{t.next})
 	}
 }
 
-// isBetterSource reports whether a process that is ahead gets a PULL without the wait of switchBeats. The
+// isBetterSource reports whether a process that is ahead gets a PULL before the instance is overdue. The
 // first case that fits decides.
 func (t *TOB) isBetterSource(ahead, source, feeder process.ID) bool {
-	still := t.peer(ahead).stillness.still
+	stall := &t.peer(ahead).stall
 	lastAsked := t.catchUp.from
 	switch {
 	case ahead == feeder && source != 0 && !t.drains():
 		return true // The WRITEs of the feeder would double the rest of the present feed.
 	case lastAsked != 0 && t.dropped(lastAsked) && !t.dropped(ahead):
 		return true // The process that was asked cannot help, and this one can.
-	case still < switchBeats && source == 0 && t.mayBePassed():
+	case !stall.Overdue() && source == 0 && t.mayBePassed():
 		return false // A follower may still pass the WRITE on.
-	case still < stillBeats:
+	case !stall.Missing():
 		return false // The instance may still be in flight.
 	case ahead == feeder:
 		return true // It is the preferred source.
@@ -201,7 +174,7 @@ func (t *TOB) isBetterSource(ahead, source, feeder process.ID) bool {
 // hasWaitedInVain reports whether nothing useful has arrived for so long that any process that is ahead gets
 // a PULL.
 func (t *TOB) hasWaitedInVain(ahead, source, feeder process.ID) bool {
-	if t.peer(ahead).stillness.still < switchBeats {
+	if !t.peer(ahead).stall.Overdue() {
 		return false
 	}
 	writeMayCome := source == 0 && t.awaitsUpstream(feeder, ahead)
@@ -212,15 +185,14 @@ func (t *TOB) hasWaitedInVain(ahead, source, feeder process.ID) bool {
 func (t *TOB) changeSource(to process.ID) {
 	t.pull(to)
 	for _, p := range t.known() {
-		t.peers[p].stillness.still = 0
+		t.peers[p].stall.Renew()
 	}
 }
 
-// awaitsUpstream reports whether the next WRITE may still be on its way to a follower that passes it on. Each
-// follower before that one may take as long as a change of source.
+// awaitsUpstream reports whether the next WRITE may still be on its way to a follower that passes it on.
 func (t *TOB) awaitsUpstream(feeder, ahead process.ID) bool {
 	return t.Upstream != nil && feeder != 0 && feeder != t.leader && !t.has(feeder) &&
-		t.peer(ahead).stillness.stalled < switchBeats*(len(t.Configurations.All())-2)
+		t.peer(ahead).stall.Within(len(t.Configurations.All())-2)
 }
 
 // mayBePassed reports whether the next WRITE may wait in the link from a former upstream. The heartbeats of

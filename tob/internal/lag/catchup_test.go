@@ -1,4 +1,4 @@
-package tob
+package lag
 
 import (
 	"testing"
@@ -28,15 +28,15 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 		"a third of the link":        {54, 54, 154, 0.99},
 		"room to catch up":           {300, 300, 100, 1},
 	} {
-		back := newComeback(update)
-		back.moves, back.lag, back.firstLag = true, 1<<40, 1<<40
+		back := newCatchUp(update, 0)
+		back.state, back.lag, back.firstLag = moving, 1<<40, 1<<40
 		back.missed, back.away = 50*c.alone*hundredth, 50*beat
 		var all int64
 		for range beats {
-			rests := int64(back.rests(update))
+			rests := int64(max(back.rest(), noRests))
 			decided := 100 * hundredth * workParts / (workParts + rests)
 			delivered := hundredth * (c.working*workParts + c.resting*rests) / (workParts + rests)
-			back.count(delivered, decided, update, beat, rests > 0)
+			back.count(delivered, decided, beat, rests > 0)
 			all += decided
 		}
 		assert.InDelta(t, c.kept, float64(all)/(100*hundredth*beats), 0.02, name)
@@ -44,39 +44,40 @@ func TestTheLeaderRestsOnlyWhileThatHelps(t *testing.T) {
 }
 
 // A distant follower delivers all that is decided, and its heartbeats never show that it has caught up.
-func TestTheRestsForOneComebackEnd(t *testing.T) {
+func TestTheRestsForOneCatchUpEnd(t *testing.T) {
 	const update = 1 << 20
-	back := comeback{moves: true, speed: lumpBytes, need: lumpBytes, firstLag: update}
+	back := catchUp{state: moving, update: update, speed: mostAtOnce, need: mostAtOnce, firstLag: update}
 	for range 4 {
-		assert.Positive(t, back.rests(update))
-		back.count(update, update, update, beat, true)
+		assert.Greater(t, back.rest(), noRests)
+		back.count(update, update, beat, true)
 	}
-	assert.Zero(t, back.rests(update))
+	assert.Equal(t, Unhelped, back.rest())
 }
 
 func TestARestartGivesNoNewTry(t *testing.T) {
 	const update = 1 << 20
 	for name, c := range map[string]struct {
-		back  comeback
+		back  catchUp
 		speed int64
 	}{
-		"it has gained":      {comeback{speed: lumpBytes}, 3 * update},
-		"its try has begun":  {comeback{speed: update}, update},
-		"its try has failed": {comeback{speed: -1}, -1},
-		"it is overdue":      {comeback{speed: lumpBytes, firstLag: 1, throttled: 4}, -shortestWait},
+		"it has gained":      {catchUp{speed: mostAtOnce}, 3 * update},
+		"its try has begun":  {catchUp{speed: update}, update},
+		"its try has failed": {catchUp{speed: -1}, -1},
+		"it is overdue":      {catchUp{speed: mostAtOnce, firstLag: 1, throttled: 4}, -shortestWait},
 	} {
+		c.back.state, c.back.update = moving, update
 		for range 5 {
-			c.back.restart(update, 0)
+			c.back.restart(0)
 		}
 		assert.Equal(t, c.speed, c.back.speed, name)
 	}
 }
 
 // An operator who repairs a thin line restarts the process, too.
-func TestARestartAfterASteadyRunBeginsANewComeback(t *testing.T) {
+func TestARestartAfterASteadyRunBeginsANewCatchUp(t *testing.T) {
 	for run, goesOn := range map[time.Duration]bool{7 * time.Second: true, steadyRun: false} {
-		back := comeback{underway: true, speed: -longestWait, started: time.Hour, heard: time.Hour + run}
-		back.restart(1<<20, back.heard+time.Second)
-		assert.Equal(t, goesOn, back.underway, run)
+		back := catchUp{state: moving, speed: -longestWait, started: time.Hour, heard: time.Hour + run}
+		back.restart(back.heard + time.Second)
+		assert.Equal(t, goesOn, back.state == returned, run)
 	}
 }

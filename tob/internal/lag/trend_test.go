@@ -1,4 +1,4 @@
-package tob
+package lag
 
 import (
 	"testing"
@@ -9,12 +9,12 @@ import (
 )
 
 // The functions give nextBatch of the leader and of a follower at each heartbeat.
-func TestOnlyAGrowingLagLosesGround(t *testing.T) {
+func TestOnlyALagInInstancesAndInTimeGrows(t *testing.T) {
 	steady := func(beat int) int { return 1000 + 10*beat }
 	quicker := func(beat int) int { return steady(beat) + 90*max(0, beat-50) }
 	for name, c := range map[string]struct {
 		leader, follower func(beat int) int
-		loses            bool
+		grows            bool
 	}{
 		"abreast":                      {steady, func(b int) int { return steady(b - 1) }, false},
 		"a steady lag":                 {steady, func(b int) int { return steady(b - 10) }, false},
@@ -25,25 +25,25 @@ func TestOnlyAGrowingLagLosesGround(t *testing.T) {
 		"long UPDATEs that lose":       {steady, func(b int) int { return 600 + b/30*150 }, true},
 		"a catch-up that gains, first": {steady, func(b int) int { return 5*b + 15*min(b, 60) }, true},
 	} {
-		var g ground
-		lost := false
+		var g trend
+		grown := false
 		for beat := range 160 {
 			g.follow(register.Instance(c.follower(beat)), register.Instance(c.leader(beat)), 2)
-			lost = lost || g.loses
+			grown = grown || g.grows
 		}
-		assert.Equal(t, c.loses, lost, name)
+		assert.Equal(t, c.grows, grown, name)
 	}
 }
 
 // The follower delivers half of the instances, so its lag soon exceeds the heartbeats that are counted.
-func TestALagBeyondTheCountStillLosesGround(t *testing.T) {
-	var g ground
-	lastLoss := 0
-	for beat := range 16 * stalledBeats {
+func TestALagBeyondTheCountStillGrows(t *testing.T) {
+	var g trend
+	lastGrowth := 0
+	for beat := range 16 * mostBeats {
 		g.follow(register.Instance(1000+10*beat), register.Instance(1000+20*beat), 2)
-		if g.loses {
-			lastLoss = beat
+		if g.grows {
+			lastGrowth = beat
 		}
 	}
-	assert.Greater(t, lastLoss, 8*stalledBeats)
+	assert.Greater(t, lastGrowth, 8*mostBeats)
 }

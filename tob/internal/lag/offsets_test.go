@@ -1,4 +1,4 @@
-package tob
+package lag
 
 import (
 	"testing"
@@ -8,14 +8,14 @@ import (
 	"paxon/register"
 )
 
-func TestAnOdometerFollowsTheLengthOfInstances(t *testing.T) {
-	const first, short, long, step, each = 1000, 10, 500, 1000, 100 * mostReadings
-	var o odometer
+func TestOffsetsFollowTheLengthOfInstances(t *testing.T) {
+	const first, short, long, step, each = 1000, 10, 500, 1000, 100 * mostMarks
+	var o offsets
 	require.Zero(t, o.before(first))
 	for i := range register.Instance(2 * each) {
 		o.add(first+i, []int{short, long}[i/each], step)
 	}
-	require.LessOrEqual(t, len(o.readings), mostReadings)
+	require.LessOrEqual(t, len(o.marks), mostMarks)
 	require.Zero(t, o.before(first))
 	require.EqualValues(t, each*(short+long), o.before(first+3*each), "an instance that is not delivered")
 	require.EqualValues(t, each*(short+long)-7*long, o.before(first+2*each-7))
@@ -25,8 +25,8 @@ func TestAnOdometerFollowsTheLengthOfInstances(t *testing.T) {
 	}
 }
 
-func TestAnOdometerGoesOnBehindASnapshot(t *testing.T) {
-	var o odometer
+func TestOffsetsGoOnBehindASnapshot(t *testing.T) {
+	var o offsets
 	o.add(1, 5, 1)
 	o.add(100, 7, 1)
 	require.EqualValues(t, 12, o.before(101))
