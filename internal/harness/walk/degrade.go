@@ -1,19 +1,12 @@
 package walk
 
 import (
-	"cmp"
-	"context"
 	"fmt"
-	"math/rand/v2"
-	"sync"
+	"slices"
 	"time"
 
-	"paxon/internal/wait"
-	"paxon/node/nodetest"
 	"paxon/process"
 )
-
-// This file has what both operators know of slow fsyncs.
 
 // The properties of slow fsyncs.
 const (
@@ -53,130 +46,108 @@ func (s Step) degradeWords() string {
 	return words
 }
 
-// degrader is either operator.
-type degrader interface {
-	can(s Step) bool
-	serving() []process.ID
-}
-
-// withDegrade is next with one Degrade, which comes after a drawn number of steps, as soon as it is possible.
-func withDegrade[O degrader](seed uint64, next func(O) (Step, bool)) func(O) (Step, bool) {
-	d := &drawer{Rand: rand.New(rand.NewPCG(seed, degradeStream))}
-	before := d.IntN(fewestSteps)
-	taken := false
-	return func(o O) (Step, bool) {
-		if taken || before > 0 {
-			before--
-			return next(o)
-		}
-		s := d.degrade(o.serving())
-		if !o.can(s) {
-			s.Q = 0 // The quorum may need each process.
-		}
-		if o.can(s) {
-			taken = true
-			return s, true
-		}
-		return next(o)
-	}
-}
-
 // degrade draws a Degrade. Most times exceed the time-out of a heartbeat, and none counts as a hang.
-func (d *drawer) degrade(serving []process.ID) Step {
-	s := Step{Do: Degrade}
+func (d *drawer) degrade(o *operator) Step {
+	s, serving := Step{Do: Degrade}, o.serving()
 	s.P = pick(d, 0, pick(d, serving...))
 	other := pick(d, without(serving, s.P)...)
 	s.Q = pick(d, 0, other, other, other) // Many clusters can spare no process.
 	s.N = pick(d, 1, 1, 2, 10)
 	s.Fsync = time.Duration(pick(d, 500, 1000, 2000, 2500, 2500)) * time.Millisecond
+	if !o.can(s) {
+		s.Q = 0 // The quorum may need each process.
+	}
 	return s
 }
 
-// patient is a process that serves during a Degrade.
-type patient struct {
-	id     process.ID
-	write  func(context.Context) error // Sends a short write, which conflicts with no other patient's.
-	status func(context.Context) error // Returns once the event loop has answered.
+// canDegrade reports whether the cluster serves, also without Q, and nothing else delays a write.
+func (o *operator) canDegrade(s Step) bool {
+	hindered := o.throttled || o.Thin > 0 || o.troubled()
+	// A small table of clients may expire a write that waits.
+	if !o.steady() || hindered || o.fewClients {
+		return false
+	}
+	if s.Q == 0 {
+		return len(o.serving()) > 0
+	}
+	stays := func(h *host) bool { return h.able() && h.id != s.Q }
+	return slices.Contains(o.serving(), s.Q) && o.quorum(o.now.Members, stays) && o.otherHolds(o.hosts[s.Q])
 }
 
-// degradation is the time in which the fsyncs of a Degrade are slow.
-type degradation struct {
-	step     Step
-	cluster  *nodetest.Cluster
-	patients []patient
-	fsyncs   int // The bound of OW21.
-}
-
-// judge makes the fsyncs slow while clients write. It returns a property that is broken, with the reason.
-func (d degradation) judge(ctx context.Context) (Property, error) {
-	d.delay(d.step.Fsync)
-	watching, stop := context.WithCancel(ctx)
-	var watcher sync.WaitGroup
-	var blocked error
-	watcher.Go(func() {
-		blocked = d.atEach(func(p patient) error { return d.watchLoop(watching, p) })
+// degrade makes the fsyncs slow while each process that serves has a client. It judges OW21 and OW22.
+func (o *operator) degrade(s Step) {
+	if s.Q != 0 {
+		o.crash(o.cluster.Kill, s.Q)
+	}
+	fsyncs := variantFsyncs
+	if o.Subject == Registers {
+		fsyncs = registersFsyncs
+	} else if o.isDefault() {
+		fsyncs = usualFsyncs
+	}
+	serving := o.serving()
+	o.delayFsyncs(s, s.Fsync)
+	blocked := o.beside(serving, heartbeat, o.loopWatcher(s.Fsync), func() {
+		late := o.writeAll(serving, settlingWrites, patience)
+		if late == nil {
+			late = o.writeAll(serving, judgedWrites, time.Duration(fsyncs)*s.Fsync)
+		}
+		demand(Prompt, late, "with fsyncs of %v", s.Fsync)
 	})
-	late := d.writeAll(ctx, settlingWrites, patience)
-	if late == nil {
-		late = d.writeAll(ctx, judgedWrites, time.Duration(d.fsyncs)*d.step.Fsync)
+	demand(Awake, blocked, "with fsyncs of %v", s.Fsync)
+	o.delayFsyncs(s, 0)
+	time.Sleep(s.Fsync) // The last slow fsyncs end.
+	o.noteSent()
+	if s.Q != 0 {
+		o.start(o.hosts[s.Q])
 	}
-	stop()
-	watcher.Wait()
-	d.delay(0)
-	time.Sleep(d.step.Fsync) // The last slow fsyncs end.
-	if late != nil {
-		return Prompt, late
-	}
-	return Awake, blocked
 }
 
-func (d degradation) delay(by time.Duration) {
-	for _, id := range d.cluster.Processes() {
-		if d.step.P == 0 || d.step.P == id {
-			d.cluster.DelayFsyncs(id, by, d.step.N)
+func (o *operator) delayFsyncs(s Step, by time.Duration) {
+	for _, id := range o.cluster.Processes() {
+		if s.P == 0 || s.P == id {
+			o.cluster.DelayFsyncs(id, by, s.N)
 		}
 	}
 }
 
-// atEach does some work for all patients at once, and returns one of the errors.
-func (d degradation) atEach(work func(patient) error) error {
-	errs := make([]error, len(d.patients))
-	var workers sync.WaitGroup
-	for i, p := range d.patients {
-		workers.Go(func() { errs[i] = work(p) })
-	}
-	workers.Wait()
-	return cmp.Or(errs...)
-}
-
-// writeAll sends so many writes at each patient, one after the other. Each has a bound.
-func (d degradation) writeAll(ctx context.Context, writes int, bound time.Duration) error {
-	return d.atEach(func(p patient) error {
+// writeAll sends so many short writes at each of some processes, one after the other. Each has a bound.
+func (o *operator) writeAll(at []process.ID, writes int, bound time.Duration) error {
+	return atOnce(o.seenByClients(at), func(_ int, h *host) error {
 		for range writes {
 			time.Sleep(heartbeat)
-			bounded, cancel := context.WithTimeout(ctx, bound)
-			err := p.write(bounded)
+			ctx, cancel := o.within(bound)
+			err := o.send(ctx, h, h.id.String(), 0)
 			cancel()
 			if err != nil {
-				return fmt.Errorf("%v answers no write in %v: %w", p.id, bound, err)
+				return fmt.Errorf("%v answers no write in %v: %w", h.id, bound, err)
 			}
 		}
 		return nil
-	})
+	})()
 }
 
-// watchLoop judges OW22 until the context ends. A free event loop answers in no virtual time.
-func (d degradation) watchLoop(ctx context.Context, p patient) error {
-	var blocked time.Duration
-	for wait.For(ctx, heartbeat) == nil {
+// loopWatcher returns a command that asks an event loop for the status. A free loop answers in no virtual
+// time. The command fails once a loop has let it wait for longer than one fsync in all.
+func (o *operator) loopWatcher(fsync time.Duration) func(*host) error {
+	var waited [lastID + 1]time.Duration
+	return func(h *host) (err error) {
+		ctx, cancel := o.within(patience)
+		defer cancel()
 		begun := time.Now()
-		if err := p.status(ctx); err != nil && ctx.Err() == nil {
-			return fmt.Errorf("%v tells no status: %w", p.id, err)
+		if a, is := h.program.(acceptor); is {
+			_, err = a.Status(ctx)
+		} else {
+			_, err = h.program.Node().Status(ctx)
 		}
-		blocked += time.Since(begun)
+		if err != nil {
+			return fmt.Errorf("%v tells no status: %w", h.id, err)
+		}
+		waited[h.id] += time.Since(begun)
+		if waited[h.id] > fsync {
+			return fmt.Errorf("the event loop of %v has waited for %v: expected one fsync at most",
+				h.id, waited[h.id])
+		}
+		return nil
 	}
-	if blocked > d.step.Fsync {
-		return fmt.Errorf("the event loop of %v has waited for %v: expected one fsync at most", p.id, blocked)
-	}
-	return nil
 }

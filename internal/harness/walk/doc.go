@@ -107,10 +107,10 @@
 // A pause holds up the event loop of a process, and not its other goroutines. One cut or partition lasts at a
 // time.
 //
-// The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
-// stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
-// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 to OW22, OW25,
-// and:
+// The store's engine registers has walks with fewer kinds of steps, and with rules of their own: see the type
+// rules. Several pauses, cuts and stalled disks may last at a time there, and a removed process runs on. The
+// operator makes one change of members at a time, and moves no process. These walks judge OW1 to OW5, OW15,
+// OW16, OW19 to OW22, OW25, and:
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -54,28 +55,55 @@ func (d *drawer) setting() Setting {
 	}
 }
 
-// next draws a step.
+// source gives the next step of a walk, until there is no more.
+type source func(*operator) (s Step, more bool)
+
+// next draws a step. With Registers, the steps of a story do not count.
 func (d *drawer) next(o *operator) (s Step, more bool) {
-	if d.left--; len(d.ahead) > 0 {
+	if len(d.ahead) == 0 || o.Subject != Registers {
+		d.left--
+	}
+	if len(d.ahead) > 0 {
 		s, d.ahead = d.ahead[0], d.ahead[1:]
 		return s, true
 	}
 	step, story := d.step, d.story
 	if o.Tended {
 		step, story = d.tendedStep, d.tendedStory
+	} else if o.Subject == Registers {
+		step, story = d.stepOnRegisters, d.storyOnRegisters
 	}
 	o.look()
 	for tries := 0; d.left >= 0 && tries < mostTries; tries++ {
 		s = step(o)
 		if s.is(Throttle, Burst) {
 			leader, _ := o.chiefs()
-			s = d.slowStep(s.Do, leader, s.P)
+			s = d.slowStep(s.Do, cmp.Or(leader, s.P), s.P)
 		}
 		if o.can(s) {
 			return story(o, s), true
 		}
 	}
 	return Step{}, false
+}
+
+// with adds one step, which comes after a drawn number of steps, as soon as it is possible. Its draws have
+// a stream of their own, so the other choices of a seed stay.
+func (next source) with(seed, stream uint64, draw func(*drawer, *operator) Step) source {
+	d := &drawer{Rand: rand.New(rand.NewPCG(seed, stream))}
+	before := d.IntN(fewestSteps)
+	taken := false
+	return func(o *operator) (Step, bool) {
+		if taken || before > 0 {
+			before--
+			return next(o)
+		}
+		if s := draw(d, o); o.can(s) {
+			taken = true
+			return s, true
+		}
+		return next(o)
+	}
 }
 
 // step draws a step, which may be impossible. An operator tends to mend what is wrong.
@@ -139,7 +167,7 @@ func (d *drawer) details(o *operator, s Step, fresh process.ID, arrival int) Ste
 		s.P, s.N = 0, d.IntN(2)
 	case Restore:
 		s.P, s.N = 0, pick(d, 1, 1, 2, 3)
-	case Flood, Truncate, Cancel:
+	case Flood, Truncate, Cancel, Wait:
 		s.P = 0
 	default:
 	}

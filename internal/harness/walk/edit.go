@@ -56,7 +56,7 @@ func (o *operator) canEdit(s Step) bool {
 		return member
 	case Move: // The announcement must be decided.
 		others := func(h *host) bool { return (h.id != s.P || s.N == 1) && h.able() }
-		return member && o.hosts[s.P].sound() && o.quiet() && o.now.Target == nil && s.Haste == 0 &&
+		return member && o.hosts[s.P].sound() && o.steady() && s.Haste == 0 &&
 			o.quorum(goal, others) && o.otherHolds(o.hosts[s.P])
 	default:
 		return true
@@ -105,7 +105,7 @@ func (o *operator) edit(s Step) {
 	}
 	o.see(c)
 	if o.look(); err != nil && due {
-		o.fail(Ends, "%v, given at %v, fails although all that it needs is up: %v", s, at.id, err)
+		fail(Ends, "%v, given at %v, fails although all that it needs is up: %v", s, at.id, err)
 	}
 	decided := quiet && s.Haste == 0 && o.now.Epoch > before.Epoch
 	if (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, node.ErrRemoved)) && !decided {
@@ -284,12 +284,12 @@ func (o *operator) hasEffect(s Step, e node.Edit, before tob.Configuration) {
 		done = done && c.Home(p).Address == address
 	}
 	if !done {
-		o.fail(AsAsked, "%v succeeds, and the cluster is at %v with the limits %+v", s, c, c.Limits)
+		fail(AsAsked, "%v succeeds, and the cluster is at %v with the limits %+v", s, c, c.Limits)
 	}
 	if s.Do != Remove && s.Do != Cancel {
 		return
 	}
 	if gone := without(before.Members, slices.Concat(e.Remove, o.staying())...); len(gone) > 0 {
-		o.fail(AsAsked, "%v are removed by a command that does not name them: %v", gone, s)
+		fail(AsAsked, "%v are removed by a command that does not name them: %v", gone, s)
 	}
 }

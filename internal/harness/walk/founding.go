@@ -69,7 +69,7 @@ func DrawFounding(t *testing.T, seed uint64, off Rule) (acknowledged int, f *Fai
 			t: t, rand: rand.New(rand.NewPCG(seed, 0)), subject: subjects[seed%4], off: off,
 			trial: &trial{TB: t},
 		}
-		defer func() { acknowledged, f = len(c.acknowledged), c.end(recover()) }()
+		defer func() { acknowledged, f = len(c.acknowledged), c.trial.end(recover(), c.describe, c.close) }()
 		if seed/4%3 == 2 && off != Charter { // Without a charter no founder listens, which is another loss.
 			c.beginGrown(1 + c.rand.IntN(2))
 		} else {
@@ -92,25 +92,15 @@ func (c *careless) note(format string, args ...any) {
 	c.story = append(c.story, fmt.Sprintf(format, args...))
 }
 
-func (c *careless) fail(p Property, format string, args ...any) {
-	panic(&Failure{Property: p, What: fmt.Sprintf(format, args...)})
+func (c *careless) describe() string {
+	return fmt.Sprintf("%s:\n%s\n", c.subject, strings.Join(c.story, "\n"))
 }
 
-// end closes the cluster. It returns the failure that was recovered, or nil.
-func (c *careless) end(recovered any) *Failure {
-	f, failed := recovered.(*Failure)
-	if recovered != nil && !failed {
-		panic(recovered)
-	}
-	c.trial.failed = failed
+func (c *careless) close() {
 	c.trial.close()
 	for _, s := range c.servers {
 		s.release()
 	}
-	if failed {
-		f.Details = fmt.Sprintf("%s:\n%s\n%s", c.subject, strings.Join(c.story, "\n"), c.trial.log)
-	}
-	return f
 }
 
 // begin founds a cluster. The further processes are newcomers, which do not run yet.
@@ -126,13 +116,7 @@ func (c *careless) begin(founders, all int) {
 		config.OpenRegisters = c.openRegisters
 	}
 	c.cluster = nodetest.New(c.trial, config)
-	for _, from := range c.cluster.Processes() {
-		for _, to := range c.cluster.Processes() {
-			if from != to {
-				c.cluster.Delay(from, to, linkDelay)
-			}
-		}
-	}
+	place(c.cluster, 0)
 }
 
 // beginEmpty leaves three founders that have never run.
@@ -155,9 +139,13 @@ func (c *careless) beginGrown(founders int) {
 	defer cancel()
 	addresses := map[process.ID]string{c.anchor: nodetest.Address(c.anchor)}
 	addition := node.Edit{Add: []process.ID{c.anchor}, Addresses: addresses}
-	if err := c.servers[0].edit(ctx, addition); err != nil {
-		c.fail(Ends, "%v is not added: %v", c.anchor, err)
+	var err error
+	if a, is := c.servers[0].program.(acceptor); is {
+		_, err = a.Edit(ctx, addition)
+	} else {
+		_, err = c.servers[0].program.Node().Edit(ctx, addition)
 	}
+	demand(Ends, err, "%v is not added", c.anchor)
 	c.note("%d founders have added the anchor %v", founders, c.anchor)
 	c.pause(settleTime) // An edit of registers goes on after its return.
 	c.mustWrite(c.servers[founders])
@@ -220,18 +208,18 @@ func (c *careless) start(s *server, v volume) {
 	err := c.cluster.TryStart(s.id)
 	c.note("start %v on %s: %v", s.id, s.path(), err)
 	if err != nil && v == mounted && !s.lost {
-		c.fail(Runs, "%v does not start on its own directory: %v", s.id, err)
+		fail(Runs, "%v does not start on its own directory: %v", s.id, err)
 	}
 }
 
 // runs reports whether a process runs. It clears up after one that has stopped by itself.
 func (c *careless) runs(s *server) bool {
 	synctest.Wait()
-	if s.host != nil && s.host.Err() != nil {
+	if s.program != nil && coreOf(s.program).Err() != nil {
 		c.note("%v has ended: %v", s.id, c.cluster.AwaitEnd(s.id))
 		s.release()
 	}
-	return s.host != nil
+	return s.program != nil
 }
 
 func (c *careless) crash(s *server) {
@@ -327,20 +315,19 @@ func (c *careless) write(s *server, within time.Duration) bool {
 	ctx, cancel := context.WithTimeout(c.t.Context(), within)
 	defer cancel()
 	value := fmt.Sprint("v", len(c.story))
-	err := s.write(ctx, value)
+	_, err := concurrentWrite(s.program)(ctx, []byte(value))
 	if c.note("write %s at %v: %v", value, s.id, err); err != nil {
 		return false
 	}
 	c.acknowledged = append(c.acknowledged, value)
 	ctx, cancel = context.WithTimeout(c.t.Context(), patience)
 	defer cancel()
-	has, err := s.read(ctx)
-	if err != nil {
-		c.fail(Keeps, "%v has acknowledged %s, and answers no read: %v", s.id, value, err)
-	}
+	v, err := s.program.read(ctx)
+	demand(Keeps, err, "%v has acknowledged %s, and answers no read", s.id, value)
+	has := slices.Concat(v.instances...)
 	for _, earlier := range c.acknowledged {
 		if !slices.Contains(has, earlier) {
-			c.fail(Keeps, "%v serves with %v, without the acknowledged %s", s.id, has, earlier)
+			fail(Keeps, "%v serves with %v, without the acknowledged %s", s.id, has, earlier)
 		}
 	}
 	return true
@@ -348,7 +335,7 @@ func (c *careless) write(s *server, within time.Duration) bool {
 
 func (c *careless) mustWrite(s *server) {
 	if !c.write(s, patience) {
-		c.fail(Serves, "%v takes no write", s.id)
+		fail(Serves, "%v takes no write", s.id)
 	}
 }
 

@@ -1,16 +1,12 @@
 package walk
 
 import (
-	"context"
 	"io/fs"
 	"net"
 	"path"
-	"slices"
-	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/caspaxos"
 	"paxon/node"
 	"paxon/node/link"
 	"paxon/process"
@@ -36,19 +32,9 @@ type server struct {
 	dir      string // The name of the directory on its volume.
 	snapshot string // That of a copy, or empty.
 	volume   volume
-	lost     bool // It has lost a directory, or may have shown a wrong one to its peers.
-	voted    bool // It may have voted on dir.
-
-	// These belong to one start. The host is nil while the process is down.
-	host interface {
-		Err() error
-		Founding() error
-		Init() error
-	}
-	close func() error
-	edit  func(context.Context, node.Edit) error
-	write func(ctx context.Context, value string) error
-	read  func(context.Context) ([]string, error)
+	lost     bool    // It has lost a directory, or may have shown a wrong one to its peers.
+	voted    bool    // It may have voted on dir.
+	program  program // It is nil while the process is down.
 }
 
 // path returns the directory that a start finds.
@@ -61,12 +47,12 @@ func (s *server) path() string {
 
 // release frees a process that has ended.
 func (s *server) release() {
-	if s.host == nil {
+	if s.program == nil {
 		return
 	}
-	_ = s.close() // The error is why it has ended.
-	s.voted = s.voted || s.volume == mounted && s.host.Founding() == nil
-	s.host = nil
+	_ = s.program.Close() // The error is why it has ended.
+	s.voted = s.voted || s.volume == mounted && coreOf(s.program).Founding() == nil
+	s.program = nil
 }
 
 func (c *careless) configure(id process.ID, config *node.Config) {
@@ -90,10 +76,12 @@ func (c *careless) configure(id process.ID, config *node.Config) {
 	}
 }
 
-// permit lets p1 found the cluster. The other founders must do without a permission of their own.
-func (c *careless) permit(s *server) {
-	if s.id == 1 && !c.silent {
-		_ = s.host.Init() // It fails only if a member has stopped the process already.
+// opened notes a start, and lets p1 found the cluster. The other founders must do without a permission of
+// their own.
+func (c *careless) opened(id process.ID, p program) {
+	c.servers[id-1].program = p
+	if id == 1 && !c.silent {
+		_ = coreOf(p).Init() // It fails only if a member has stopped the process already.
 	}
 }
 
@@ -104,45 +92,16 @@ func (c *careless) open(config node.Config) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := c.servers[config.Process-1]
-	s.host, s.close = p.Node(), p.Close
-	c.permit(s)
-	s.edit = func(ctx context.Context, e node.Edit) error {
-		_, err := p.Node().Edit(ctx, e)
-		return err
-	}
-	s.write = func(ctx context.Context, value string) error {
-		_, err := concurrentWrite(p)(ctx, []byte(value))
-		return err
-	}
-	s.read = func(ctx context.Context) ([]string, error) {
-		v, err := p.read(ctx)
-		return slices.Concat(v.instances...), err
-	}
+	c.opened(config.Process, p)
 	return p.Node(), nil
 }
 
 func (c *careless) openRegisters(config node.RegistersConfig) (*node.Registers, error) {
 	r, err := node.OpenRegisters(config)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		c.opened(config.Process, acceptor{r, newOperator(c.t, Setting{Subject: Registers})})
 	}
-	s := c.servers[config.Process-1]
-	s.host, s.close = r, r.Close
-	c.permit(s)
-	s.edit = func(ctx context.Context, e node.Edit) error {
-		_, err := r.Edit(ctx, e)
-		return err
-	}
-	s.write = func(ctx context.Context, value string) error {
-		_, err := r.Change(ctx, listKey, caspaxos.Append{Value: []byte(" " + value)})
-		return err
-	}
-	s.read = func(ctx context.Context) ([]string, error) {
-		state, err := r.Read(ctx, listKey)
-		return strings.Fields(string(state.Value)), err
-	}
-	return r, nil
+	return r, err
 }
 
 // system adds the tables of mounts to a disk. It may hide the charter, so that each directory votes at once.

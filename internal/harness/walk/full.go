@@ -3,7 +3,6 @@ package walk
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -14,7 +13,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/harness/smalldisk"
-	"paxon/kv"
 	"paxon/kv/ordered"
 	"paxon/machine"
 	"paxon/node"
@@ -46,12 +44,6 @@ func (d *drawer) filling() Setting {
 		d.ahead = []Step{{Do: Fill, N: pick(d, 0, 0, 2)}}
 	}
 	return s
-}
-
-// canFill reports whether all processes serve, and no change is under way.
-func (o *operator) canFill() bool {
-	idle := o.those(o.staying(), func(h *host) bool { return !h.proven || !h.able() || !h.hasState })
-	return o.quiet() && o.now.Target == nil && len(idle) == 0 && !o.Tended && o.Thin == 0
 }
 
 // smallDisks is a subject whose processes have disks of a size.
@@ -151,7 +143,7 @@ func (o *operator) fill(restarts int) {
 	bounded := o.Subject == Broadcast && (o.Retain || s.bounded == o.site)
 	full := s.load(s.grow)
 	if full && bounded {
-		o.fail(Room, "a disk is full, although retainBytes is far below its size")
+		fail(Room, "a disk is full, although retainBytes is far below its size")
 	}
 	for ; full && restarts > 0; restarts-- {
 		s.stop()
@@ -176,7 +168,7 @@ func (o *operator) fill(restarts int) {
 	s.requireAll()
 	o.judge(true)
 	if behind := o.those(o.staying(), func(h *host) bool { return !h.proven }); len(behind) > 0 {
-		o.fail(Room, "%v do not serve after their disks were full", behind)
+		fail(Room, "%v do not serve after their disks were full", behind)
 	}
 	for _, disk := range s.disks {
 		disk.Resize(math.MaxInt64)
@@ -191,7 +183,7 @@ func (s *smallDisks) start() {
 		err := s.o.cluster.TryStart(id)
 		ended := lacksRoom(err) && strings.Contains(err.Error(), id.String()+" has stopped")
 		if err != nil && !ended {
-			s.o.fail(Room, "%v does not start on its disk: %v", id, err)
+			fail(Room, "%v does not start on its disk: %v", id, err)
 		}
 	}
 }
@@ -203,7 +195,7 @@ func (s *smallDisks) stop() {
 		err := h.close()
 		_ = s.o.cluster.AwaitEnd(id) // Close has returned the same.
 		if err != nil && !lacksRoom(err) {
-			s.o.fail(Runs, "%v has ended: %v", id, err)
+			fail(Runs, "%v has ended: %v", id, err)
 		}
 		h.release()
 	}
@@ -222,11 +214,9 @@ func (s *smallDisks) requireAll() {
 	for _, id := range s.o.staying() {
 		h := s.o.hosts[id]
 		if !h.runs() {
-			s.o.fail(Room, "%v has ended in its start after the steps of the manual", id)
+			fail(Room, "%v has ended in its start after the steps of the manual", id)
 		}
-		if err := h.program.Node().Err(); err != nil {
-			s.o.fail(Room, "%v has ended after the steps of the manual: %v", id, err)
-		}
+		demand(Room, h.program.Node().Err(), "%v has ended after the steps of the manual", id)
 	}
 }
 
@@ -247,34 +237,17 @@ func (s *smallDisks) load(write func(*host) error) (ended bool) {
 // grow writes something that a truncation does not free, if the subject has such a thing.
 func (s *smallDisks) grow(h *host) error {
 	if s.o.Subject != Store {
-		return s.write(h, grows)
+		return s.o.writeOnce(h, s.o.newValue()+grows, fillBytes)
 	}
 	s.keys++
 	return s.set(h, s.keys, bytes.Repeat([]byte{byte(s.keys)}, fillBytes))
-}
-
-// write writes a value with an ending.
-func (s *smallDisks) write(h *host, ending string) error {
-	ctx, cancel := s.o.within(glance)
-	defer cancel()
-	value := s.o.newValue() + ending
-	payload := []byte(value)
-	if ending == grows {
-		payload = fmt.Appendf(nil, "%-*s", fillBytes, value)
-	}
-	at, err := h.program.write(ctx, payload)
-	s.o.note(answer{receipt{at, value}, h.id, err})
-	return err
 }
 
 // set sets a key of the store, or deletes it if the value is nil.
 func (s *smallDisks) set(h *host, key int, value []byte) error {
 	ctx, cancel := s.o.within(glance)
 	defer cancel()
-	_, _, err := h.program.(store).Change(ctx, strconv.Itoa(key), func(kv.Item) (kv.Item, any) {
-		return kv.Item{Exists: value != nil, Value: value}, nil
-	})
-	return err
+	return h.program.(store).set(ctx, strconv.Itoa(key), value)
 }
 
 // follow takes the steps of the manual, up to the restart.
@@ -283,7 +256,7 @@ func (s *smallDisks) follow() {
 	for _, id := range s.o.staying() {
 		files := s.o.cluster.Files(id)
 		if err := files.RemoveAll(files.PathJoin(id.String(), "full.json")); err != nil {
-			s.o.fail(Runs, "the file full.json of %v cannot be removed: %v", id, err)
+			fail(Runs, "the file full.json of %v cannot be removed: %v", id, err)
 		}
 	}
 	if s.o.Subject == Broadcast {
@@ -301,12 +274,12 @@ func (s *smallDisks) shrink(wanted map[process.ID]int64) bool {
 		for s.keys > 0 && s.set(h, s.keys, nil) == nil {
 			s.keys--
 		}
-		freed = freed || s.write(h, frees) == nil
+		freed = freed || o.writeOnce(h, o.newValue()+frees, 0) == nil
 		tight := o.those(o.staying(), func(h *host) bool { return s.disks[h.id].Free() < wanted[h.id] })
 		if s.keys == 0 && freed && len(tight) == 0 {
 			return true
 		} else if time.Since(begun) > patience {
-			o.fail(Room, "after %v, %d keys are left, and %v have full disks", patience, s.keys, tight)
+			fail(Room, "after %v, %d keys are left, and %v have full disks", patience, s.keys, tight)
 		}
 	}
 	return false

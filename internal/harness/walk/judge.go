@@ -14,7 +14,7 @@ import (
 
 // able reports whether a process runs within reach, with the history that it needs.
 func (h *host) able() bool {
-	return h.runs() && h.status.LeftBehind == 0 && !h.isolated && !h.paused && !h.unable()
+	return h.runs() && h.status.LeftBehind == 0 && !h.isolated && !h.paused && !h.stalled && !h.unable()
 }
 
 // sound reports whether a process is able, or would be after a start.
@@ -73,8 +73,16 @@ func (s *site) ready(goal []process.ID) bool {
 // quiet reports whether the cluster serves, and the operator knows all changes that may come.
 func (s *site) quiet() bool { return s.served && s.lurks <= s.now.Epoch }
 
-// judge waits until the cluster has done all that it owes. With must, it owes service whoever runs.
-func (o *operator) judge(must bool) { o.judgeReady(o.judgeService(must)) }
+// steady is quiet without a change of members that is under way.
+func (s *site) steady() bool { return s.quiet() && s.now.Target == nil }
+
+// allServe reports whether the cluster is steady, and each process has served with its state.
+func (s *site) allServe() bool {
+	idle := func(h *host) bool { return !h.proven || !h.able() || !h.hasState }
+	return s.steady() && len(s.those(s.staying(), idle)) == 0
+}
+
+func (o logRules) judge(must bool) { o.judgeReady(o.judgeService(must)) }
 
 // judgeService is judge without the processes that need not serve. It returns those that have served.
 func (o *operator) judgeService(must bool) []process.ID {
@@ -102,7 +110,7 @@ func (o *operator) judgeService(must bool) []process.ID {
 			return o.serving()
 		}
 		if time.Since(begun) > wait {
-			o.fail(property, "after %v, %v", wait, err)
+			fail(property, "after %v, %v", wait, err)
 		}
 	}
 }
@@ -125,13 +133,11 @@ func (o *operator) outstanding(since time.Time) (Property, error) {
 	return Voters, o.untended()
 }
 
-// serving returns the processes that should serve.
-func (o *operator) serving() []process.ID {
+func (o logRules) serving() []process.ID {
 	return o.those(o.staying(), func(h *host) bool { return h.runs() && !o.excused(h) })
 }
 
-// probe writes and reads at each process that should serve, and judges OW1.
-func (o *operator) probe() error {
+func (o logRules) probe() error {
 	ids := o.serving()
 	if len(ids) == 0 {
 		return errors.New("no member runs with its history")
@@ -158,11 +164,9 @@ func (o *operator) probe() error {
 }
 
 func (o *operator) compare(who string, v view) {
-	if err := o.ledger.compare(who, v); err != nil {
-		o.fail(OneOrder, "%v", err)
-	}
+	demand(OneOrder, o.ledger.compare(who, v), "the orders differ")
 	if v.truncated() && !o.Retain && !o.truncated {
-		o.fail(OneOrder, "%s lacks the instances below %d, and nothing was truncated", who, v.first)
+		fail(OneOrder, "%s lacks the instances below %d, and nothing was truncated", who, v.first)
 	}
 }
 
@@ -171,7 +175,7 @@ func (o *operator) judgePositions(h *host, v view) {
 	n, backup := h.program.Node(), o.origin.content
 	beyond := tob.Position{Instance: backup.first + register.Instance(len(backup.instances)), Offset: 1}
 	if read, err := n.Cursor(beyond).Next(); err == nil {
-		o.fail(OneOrder, "%v gives %d messages from %v on, beyond the backup", h.id, len(read), beyond)
+		fail(OneOrder, "%v gives %d messages from %v on, beyond the backup", h.id, len(read), beyond)
 	}
 	for i, values := range backup.instances {
 		in := backup.first + register.Instance(i)
@@ -184,38 +188,32 @@ func (o *operator) judgePositions(h *host, v view) {
 			return
 		}
 		if len(read) == 0 || read[0].Position != at || valueOf(read[0].Payload) != values[0] {
-			o.fail(OneOrder, "%v does not give %s at its old position %v: %v", h.id, values[0], at, err)
+			fail(OneOrder, "%v does not give %s at its old position %v: %v", h.id, values[0], at, err)
 		}
 	}
 }
 
-// write writes a new value at a process, filled up to a size. Two expiries in a row can be right. A full
-// table forgets the old client, and refuses a new one of a process that had not delivered that instance.
-func (o *operator) write(h *host, size int) (err error) {
+// write tries three times, because two expiries in a row can be right. A full table forgets the old client,
+// and refuses a new one of a process that had not delivered that instance.
+func (o logRules) write(h *host, size int) (err error) {
 	for range 3 {
-		if err = o.writeOnce(h, size); !errors.Is(err, node.ErrExpired) {
+		if err = o.writeOnce(h, o.newValue(), size); !errors.Is(err, node.ErrExpired) {
 			break
 		}
 	}
 	return err
 }
 
-func (o *operator) writeOnce(h *host, size int) error {
+func (o *operator) writeOnce(h *host, value string, size int) error {
 	ctx, cancel := o.within(glance + o.passage(size))
 	defer cancel()
-	value := o.newValue()
 	acknowledged := o.watchVotes(h)
-	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))
+	at, err := h.program.write(ctx, padded(value, size))
 	if err == nil {
 		acknowledged()
 	}
 	o.note(answer{receipt{at, value}, h.id, err})
 	return err
-}
-
-func (o *operator) newValue() string {
-	o.names++
-	return fmt.Sprintf("v%d", o.names)
 }
 
 // answer is the end of a write.
@@ -236,7 +234,7 @@ func (o *operator) note(a answer) {
 		o.ledger.unsent = append(o.ledger.unsent, a.value)
 	}
 	if errors.Is(a.err, node.ErrExpired) && !o.fewClients && o.origin == nil {
-		o.fail(Serves, "%v expires a client, and the table has room for all", a.by)
+		fail(Serves, "%v expires a client, and the table has room for all", a.by)
 	}
 }
 
@@ -281,7 +279,7 @@ func (s *site) awaitsNewcomer() bool {
 // settle notes what follows from a cluster that serves, and has nothing to do.
 func (o *operator) settle() {
 	o.served, o.quorums = true, [][]process.ID{o.now.Members}
-	if o.quiet() && o.now.Target == nil {
+	if o.steady() {
 		o.wanted = len(o.now.Members)
 	}
 	for _, h := range o.all() {
@@ -289,7 +287,7 @@ func (o *operator) settle() {
 			h.faded = time.Time{}
 		}
 		if h.runs() && !h.able() && !h.wasDown && !h.newcomer {
-			o.fail(Serves, "%v is left behind, and was never down", h.id)
+			fail(Serves, "%v is left behind, and was never down", h.id)
 		}
 		h.missed = h.missed && !h.proven
 		if !o.quiet() || slices.Contains(slices.Concat(o.now.Retired, o.now.Auxiliaries), h.id) {
@@ -307,8 +305,7 @@ func (o *operator) settle() {
 	}
 }
 
-// heal starts all processes that can start, and judges the cluster for the last time.
-func (o *operator) heal() {
+func (o logRules) heal() {
 	o.mend()
 	o.look()
 	for _, h := range o.all() {

@@ -43,7 +43,7 @@ func (o *operator) leftOutWithoutStorage(s Step) string {
 		return "several restarts at once may end the cluster"
 	case !s.endsAProcess():
 		return ""
-	case !o.quiet() || o.now.Target != nil:
+	case !o.steady():
 		return "a process may end only when the operator knows who has a vote"
 	case s.Do == Salvage && s.Q != 0 && lost+1 >= o.variant.Crashes(len(members)),
 		lost >= o.variant.Crashes(len(members)):

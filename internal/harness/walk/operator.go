@@ -8,12 +8,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/caspaxos"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
@@ -41,15 +43,44 @@ const (
 // operator carries out steps, and keeps what an operator would know of the cluster.
 type operator struct {
 	Setting
+	rules
 	t       *testing.T
-	subject subject
-	backup  *saved // The last one.
-	names   int    // So many values and addresses were made up.
-	hauled  int    // The bytes of all floods.
-	bursts  int    // So many were sent.
+	subject subject // It is nil for Registers.
+	backup  *saved  // The last one.
+	hauled  int     // The bytes of all floods.
+	bursts  int     // So many were sent.
 	numbers numbers
 	*site
+
+	mu    sync.Mutex // Guards these fields, the ledger and cold while several clients run.
+	names int        // So many values and addresses were made up.
+	sent  []answer   // See send.
 }
+
+// rules are what the operator does differently for a log and for registers.
+type rules interface {
+	// look asks all processes for their status. It takes no virtual time.
+	look()
+	// can reports whether the operator may take a step now.
+	can(s Step) bool
+	// take carries out a step, and judges the cluster unless the operator is in haste.
+	take(s Step)
+	// judge waits until the cluster has done all that it owes. With must, it owes service whoever runs.
+	judge(must bool)
+	// serving returns the processes that should serve.
+	serving() []process.ID
+	// probe writes and reads at each process that should serve, and judges OW1.
+	probe() error
+	// write writes a new value at a process, filled up to a size.
+	write(h *host, size int) error
+	// heal ends all faults, starts all processes that can start, and judges the cluster for the last time.
+	heal()
+	// describe tells the state of all processes.
+	describe() string
+}
+
+// logRules are the rules of all subjects but Registers.
+type logRules struct{ *operator }
 
 // site is one cluster. A restore begins another.
 type site struct {
@@ -84,6 +115,7 @@ type site struct {
 	wanted  int          // The least number of voters.
 	cut     []process.ID // The ends of the link that is cut, or nil.
 	jobs    jobs
+	registerSite
 }
 
 // host is the machine of one process.
@@ -93,6 +125,7 @@ type host struct {
 	file    map[process.ID]string // The addresses in its file, nil before that is written.
 	program program               // Nil while it is down.
 	flipped []bit                 // The operator has flipped these bits in its files.
+	files   vfs.FS                // Of its last start.
 	early   vfs.FS                // A snapshot from the founding, or nil.
 
 	started  bool // It has run.
@@ -100,7 +133,7 @@ type host struct {
 	reused   bool // A newcomer has taken over its address.
 	wasDown  bool // It was stopped at some time, so it may be left behind.
 	missed   bool // It was down during a Flood.
-	emptied  bool // Its state was deleted, and it has had none since.
+	emptied  bool // Its state was deleted, and it has had none since. With Registers, so were its votes.
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
 	unmet    bool // It was a learner, and mayBeUnmet when a command added it, and was no member since.
@@ -117,6 +150,11 @@ type host struct {
 	isolated, paused, blocked bool
 	faded                     time.Time // Since when it may be unheard, zero if it has served since.
 
+	// These are for Registers.
+	stalled bool                   // Its disk hangs.
+	over    chan struct{}          // Closing it ends a pause.
+	known   caspaxos.Configuration // At the last look.
+
 	// The last look has shown these.
 	status   node.Status
 	hasState bool
@@ -129,33 +167,38 @@ func newOperator(t *testing.T, s Setting) *operator {
 	o.subject = map[Subject]subject{
 		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{s, &o.numbers},
 	}[s.Subject]
+	o.rules = logRules{o}
+	if s.Subject == Registers {
+		o.rules = registerRules{o}
+	}
 	return o
 }
 
 // fail ends the walk.
-func (o *operator) fail(p Property, format string, args ...any) {
+func fail(p Property, format string, args ...any) {
 	panic(&Failure{Property: p, What: fmt.Sprintf(format, args...)})
 }
 
-// end closes the cluster. It returns the failure that play has recovered, or nil.
-func (o *operator) end(recovered any) *Failure {
-	f, failed := recovered.(*Failure)
-	if recovered != nil && !failed {
-		panic(recovered)
+// demand ends the walk if there is an error.
+func demand(p Property, err error, format string, args ...any) {
+	if err != nil {
+		fail(p, "%s: %v", fmt.Sprintf(format, args...), err)
 	}
-	if o.site == nil { // An unknown variant has ended the test, which runs this deferred call.
-		return f
+}
+
+// persist repeats a check until it passes. After a time it gives up, and returns the last error.
+func persist(wait, pause time.Duration, check func() error) error {
+	for begun := time.Now(); ; time.Sleep(pause) {
+		if err := check(); err == nil || time.Since(begun) > wait {
+			return err
+		}
 	}
-	if o.trial.failed = failed; failed {
-		f.Details = o.describe()
-	}
-	if o.close(); failed {
-		f.Details += o.trial.log
-	}
-	return f
 }
 
 func (s *site) close() {
+	for _, h := range s.all() {
+		s.resume(h)
+	}
 	s.trial.close()
 	for _, h := range s.all() {
 		h.release()
@@ -210,11 +253,25 @@ func (o *operator) found(founders int, origin *saved) {
 	if o.Thin > 0 {
 		config.Bandwidth = func(process.ID) (up, down int64) { return int64(o.Thin), int64(o.Thin) }
 	}
+	if r, is := o.rules.(registerRules); is {
+		o.registerSite, config.OpenRegisters = newRegisterSite(o.now.Members, origin), r.open
+	}
 	o.cluster = nodetest.New(o.trial, config)
-	for _, from := range o.cluster.Processes() {
-		for _, to := range o.cluster.Processes() {
-			if from != to {
-				o.cluster.Delay(from, to, linkDelay)
+	place(o.cluster, 0)
+}
+
+// place sets the delays. Without a far process, all are on one network.
+func place(c *nodetest.Cluster, far process.ID) {
+	const nearDelay, farDelay = 11 * time.Millisecond, 87 * time.Millisecond // Those of the CASPaxos paper.
+	for _, from := range c.Processes() {
+		for _, to := range without(c.Processes(), from) {
+			switch far {
+			case 0:
+				c.Delay(from, to, linkDelay)
+			case from, to:
+				c.Delay(from, to, farDelay)
+			default:
+				c.Delay(from, to, nearDelay)
 			}
 		}
 	}
@@ -226,9 +283,15 @@ func (o *operator) newHost(id process.ID) *host {
 	return o.hosts[id]
 }
 
-func (o *operator) newAddress(prefix string) string {
+func (o *operator) newAddress(prefix string) string { return o.newName(prefix) + ":1" }
+
+func (o *operator) newValue() string { return o.newName("v") }
+
+func (o *operator) newName(prefix string) string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	o.names++
-	return fmt.Sprintf("%s%d:1", prefix, o.names)
+	return fmt.Sprint(prefix, o.names)
 }
 
 // all returns the hosts in the order of their numbers.
@@ -239,9 +302,14 @@ func (s *site) all() (all []*host) {
 	return all
 }
 
-// those returns the processes with a quality.
+// those returns those of some processes that have a quality.
 func (s *site) those(ids []process.ID, quality func(*host) bool) []process.ID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id process.ID) bool { return !quality(s.hosts[id]) })
+}
+
+// where returns all processes that have a quality.
+func (s *site) where(quality func(*host) bool) []process.ID {
+	return s.those(slices.Sorted(maps.Keys(s.hosts)), quality)
 }
 
 // copyFile writes the first file of a process. The manual leaves its peers as a survivor has them: these are
@@ -288,6 +356,11 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 	if o.origin != nil {
 		c.Cluster = o.origin.cluster
 	}
+	small(&c.Storage)
+	c.Storage.Unforced = o.unmarked
+	if o.Subject == Registers {
+		return
+	}
 	if c.Disks = o.sharedDisks(c.Cluster); o.Retain {
 		c.RetainBytes, c.AbsentBytes = int64(o.scaled(retainBytes)), int64(o.scaled(absentBytes))
 	}
@@ -295,9 +368,8 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
 	}
 	c.Limits = node.Limits{Window: window, CheckpointBytes: o.scaled(2 * floodBytes), CheckpointBatches: 32}
-	c.Storage.Unforced = o.unmarked
 	o.observe(c)
-	if small(&c.Storage); o.Tended {
+	if o.Tended {
 		o.name(h, c)
 	}
 }
@@ -315,11 +387,16 @@ func (o *operator) open(c node.Config) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	h.program = p
-	if o.Snapshots && h.early == nil && !c.Join {
-		h.early = snapshot(c.Storage.FS, h.id)
-	}
+	o.opened(h, p, c.Storage.FS)
 	return p.Node(), nil
+}
+
+// opened notes a start that has succeeded.
+func (o *operator) opened(h *host, p program, files vfs.FS) {
+	h.program, h.files = p, files
+	if o.Snapshots && h.early == nil && int(h.id) <= o.founders {
+		h.early = snapshot(files, h.id)
+	}
 }
 
 func (o *operator) start(h *host) {
@@ -339,21 +416,26 @@ func (o *operator) stop(h *host) {
 	o.witness.stop(h.id)
 }
 
-// crash ends those of some processes that run, at once. It judges their directories, and returns those that
-// have a history.
+// crash ends those of some processes that run, at once. It judges the directories that have a history, and
+// returns them.
 func (o *operator) crash(how func(...process.ID), ids ...process.ID) []remains {
 	o.look()
 	ids = o.those(ids, (*host).runs)
 	debts := map[process.ID]debt{}
 	for _, id := range ids {
 		debts[id] = o.witness.owed(id)
-		o.hosts[id].fade() // All fall silent now, and the end of each may take long.
+		o.hosts[id].fade()          // All fall silent now, and the end of each may take long.
+		o.hosts[id].stalled = false // What waits for the disk is never written.
+		o.resume(o.hosts[id])
 	}
 	if len(ids) > 0 {
 		how(ids...)
 	}
 	for _, id := range ids {
 		o.hosts[id].release()
+	}
+	if o.Subject == Registers {
+		return nil
 	}
 	return o.inspect(ids, debts)
 }
@@ -366,7 +448,7 @@ func (o *operator) ended(h *host, why error) {
 		o.mayLeave(h)
 	case h.joiner == TooOld && tooOld, h.joiner == Broken && strings.Contains(why.Error(), errBroken.Error()):
 	default:
-		o.fail(Runs, "%v has ended: %v", h.id, why)
+		fail(Runs, "%v has ended: %v", h.id, why)
 	}
 	h.release()
 	h.gone = true
@@ -374,8 +456,7 @@ func (o *operator) ended(h *host, why error) {
 
 func (h *host) runs() bool { return h.program != nil }
 
-// look asks all processes for their status. It takes no virtual time.
-func (o *operator) look() {
+func (o logRules) look() {
 	synctest.Wait()
 	for _, h := range o.all() {
 		if !h.runs() || h.paused {
@@ -392,23 +473,20 @@ func (o *operator) look() {
 		o.see(h.status.Configuration)
 		for _, p := range h.status.Peers {
 			if p.Differs.First > 0 {
-				o.fail(OneOrder, "%v reports that %v differs in %v", h.id, p.ID, p.Differs)
+				fail(OneOrder, "%v reports that %v differs in %v", h.id, p.ID, p.Differs)
 			}
 		}
 	}
-	if _, err := o.jobs.look(); err != nil {
-		o.fail(Terms, "%v", err)
-	}
-	if err := o.numbers.look(); err != nil {
-		o.fail(Continues, "a restored cluster gives out %v", err)
-	}
+	_, err := o.jobs.look()
+	demand(Terms, err, "at a look")
+	demand(Continues, o.numbers.look(), "a restored cluster gives out too low a number")
 }
 
 // see notes a configuration, and judges it.
 func (o *operator) see(c tob.Configuration) {
 	if batch := string(c.Batch()); c.Epoch > 0 {
 		if o.batches[c.Epoch] = cmp.Or(o.batches[c.Epoch], batch); o.batches[c.Epoch] != batch {
-			o.fail(OneOrder, "two configurations have the number of %v", c)
+			fail(OneOrder, "two configurations have the number of %v", c)
 		}
 	}
 	if c.Epoch <= o.now.Epoch {
@@ -432,12 +510,12 @@ func (o *operator) see(c tob.Configuration) {
 func (o *operator) mayLeave(h *host) {
 	switch {
 	case o.Tended && !h.dismissed && (h.faded.IsZero() || time.Since(h.faded) < lapse):
-		o.fail(Spared, "%v is removed, although it has run within reach, and no command has named it", h.id)
+		fail(Spared, "%v is removed, although it has run within reach, and no command has named it", h.id)
 	case o.Tended: // OW6 judges a replacement.
 	case !h.dismissed:
-		o.fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)
+		fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)
 	case h.successors != nil && !slices.ContainsFunc(h.successors, func(s *host) bool { return s.started }):
-		o.fail(AsAsked, "%v is removed, and %v has never come to replace it", h.id, h.successors[0].id)
+		fail(AsAsked, "%v is removed, and %v has never come to replace it", h.id, h.successors[0].id)
 	}
 }
 
@@ -446,8 +524,7 @@ func (o *operator) within(d time.Duration) (context.Context, context.CancelFunc)
 	return context.WithTimeout(o.t.Context(), d)
 }
 
-// describe tells the state of all processes at the last look.
-func (o *operator) describe() string {
+func (o logRules) describe() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "the newest configuration is %v\n", o.now)
 	for _, h := range o.all() {

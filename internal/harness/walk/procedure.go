@@ -1,10 +1,9 @@
 package walk
 
 import (
+	"cmp"
 	"errors"
-	"fmt"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -39,7 +38,7 @@ func (d *drawer) maintained() Setting {
 func (o *operator) canFollow(s Step) bool {
 	idle := o.those(o.staying(), func(h *host) bool { return !h.proven || !h.able() })
 	idle = append(idle, without(o.everybody(), o.dueReady()...)...)
-	if !o.quiet() || o.now.Target != nil || len(idle) > 0 {
+	if !o.steady() || len(idle) > 0 {
 		return false
 	}
 	member := slices.Contains(o.now.Members, s.P)
@@ -87,9 +86,7 @@ func (o *operator) burst(at *host, messages, seconds int) {
 	size := int(o.Thin.Bytes()) * seconds / messages
 	for range messages {
 		o.hauled += size
-		if err := o.write(at, size); err != nil {
-			o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
-		}
+		demand(Moves, o.write(at, size), "%v answers no write that needs %v", at.id, o.passage(size))
 		time.Sleep(o.restraint(size))
 	}
 }
@@ -105,7 +102,7 @@ func (o *operator) evict(dead, successor process.ID) {
 		if time.Sleep(glance); successor != 0 {
 			o.edit(Step{Do: Replace, P: dead, Q: successor, At: at.id})
 		} else if o.edit(Step{Do: Remove, P: dead, At: at.id}); time.Since(begun) > fullTime {
-			o.fail(Unhindered, "the removal of %v has waited until the link was no longer full", dead)
+			fail(Unhindered, "the removal of %v has waited until the link was no longer full", dead)
 		}
 	})
 }
@@ -133,7 +130,7 @@ func (o *operator) leftover(cold bool) {
 	earlier.take(Step{Do: Add, P: lastID})
 	earlier.close()
 	if _, err := vfs.Clone(earlier.cluster.Files(lastID), o.cluster.Files(lastID), dir, dir); err != nil {
-		o.fail(Runs, "the directory of the earlier cluster cannot be copied: %v", err)
+		fail(Runs, "the directory of the earlier cluster cannot be copied: %v", err)
 	}
 	if cold {
 		for _, id := range o.staying() {
@@ -159,36 +156,28 @@ func (o *operator) leftover(cold bool) {
 // underLoad judges OW12 for clients that write at a process during a procedure. Long writes end after
 // fullTime, and may also wait for those of all other clients.
 func (o *operator) underLoad(at *host, clients, size int, procedure func()) {
-	var writers sync.WaitGroup
-	var over atomic.Bool
-	write := concurrentWrite(at.program)
-	answers := make([][]answer, clients)
 	bound, pause, begun := longestWait, heartbeat+o.restraint(clients*size), time.Now()
 	if size > 0 {
 		bound += o.passage(clients * size)
 	}
-	for i := range answers {
-		client := o.newValue()
-		writers.Go(func() {
-			for !over.Load() && (size == 0 || time.Since(begun) < fullTime) {
-				ctx, cancel := o.within(bound)
-				value := fmt.Sprintf("%s.%d", client, len(answers[i]))
-				position, err := write(ctx, fmt.Appendf(nil, "%-*s", size, value))
-				cancel()
-				answers[i] = append(answers[i], answer{receipt{position, value}, at.id, err})
-				time.Sleep(pause + time.Duration(i)*linkDelay)
+	var over atomic.Bool
+	write := concurrentWrite(at.program)
+	await := atOnce(slices.Repeat([]process.ID{at.id}, clients), func(i int, id process.ID) (late error) {
+		for !over.Load() && (size == 0 || time.Since(begun) < fullTime) {
+			ctx, cancel := o.within(bound)
+			if err := o.record(ctx, id, write, size); !errors.Is(err, node.ErrExpired) {
+				late = cmp.Or(late, err)
 			}
-		})
-	}
-	func() {
-		defer writers.Wait()
-		defer over.Store(true)
-		procedure()
-	}()
-	for _, a := range slices.Concat(answers...) {
-		o.hauled += size
-		if o.note(a); a.err != nil && !errors.Is(a.err, node.ErrExpired) {
-			o.fail(Unhindered, "%v of a healthy quorum answers no write within %v: %v", at.id, bound, a.err)
+			cancel()
+			time.Sleep(pause + time.Duration(i)*linkDelay)
 		}
-	}
+		return late
+	})
+	defer await() //nolint:errcheck // The procedure may end the walk.
+	defer over.Store(true)
+	procedure()
+	over.Store(true)
+	demand(Unhindered, await(), "%v of a healthy quorum answers no write within %v", at.id, bound)
+	o.hauled += size * len(o.sent)
+	o.noteSent()
 }

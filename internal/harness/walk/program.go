@@ -20,7 +20,7 @@ type subject interface {
 
 // program is one start of a process.
 type program interface {
-	Node() *node.Node
+	Node() *node.Node // It is nil for Registers.
 	Close() error
 	// write adds the value of a payload to the order.
 	write(ctx context.Context, payload []byte) (tob.Position, error)
@@ -32,8 +32,32 @@ type program interface {
 	hasState(ctx context.Context) bool
 }
 
+// keyed is a program of the store. Its clients need not share the list, where each conflict would send the
+// bytes of a write again.
+type keyed interface {
+	// set stores a value under a key that no other client uses.
+	set(ctx context.Context, client string, value []byte) error
+}
+
+// core is what a node.Node and node.Registers share.
+type core interface {
+	Err() error
+	Founding() error
+	Init() error
+}
+
+func coreOf(p program) core {
+	if a, is := p.(acceptor); is {
+		return a.Registers
+	}
+	return p.Node()
+}
+
+// writer is the type of program.write.
+type writer func(ctx context.Context, payload []byte) (tob.Position, error)
+
 // concurrentWrite returns a write of a program that is safe for concurrent use.
-func concurrentWrite(p program) func(context.Context, []byte) (tob.Position, error) {
+func concurrentWrite(p program) writer {
 	if b, plain := p.(*broadcaster); plain {
 		return b.node.Broadcast // The named client sends one message at a time.
 	}
@@ -47,9 +71,16 @@ type saved struct {
 	content view
 	// restores are those of a history.
 	restores tob.Restores
+	// cold has the keys of a backup of registers, as registerSite has them.
+	cold map[string]string
 }
 
 func (s *saved) reader() *bytes.Reader { return bytes.NewReader(s.file.Bytes()) }
+
+// padded is the payload of a value, which spaces fill up to a size.
+func padded(value string, size int) []byte {
+	return append([]byte(value), bytes.Repeat([]byte(" "), max(size-len(value), 0))...)
+}
 
 // valueOf is a payload without the spaces that fill it up.
 func valueOf(payload []byte) string {

@@ -95,3 +95,13 @@ func (s store) read(ctx context.Context) (view, error) {
 func (store) truncate(context.Context) error { return errors.ErrUnsupported }
 
 func (s store) hasState(ctx context.Context) bool { return stateful(s.Status(ctx)) }
+
+func (s store) set(ctx context.Context, client string, value []byte) error {
+	_, _, err := s.Change(ctx, client, setTo(value))
+	return err
+}
+
+// setTo returns the change that gives a key a value. Nil deletes the key.
+func setTo(value []byte) func(kv.Item) (kv.Item, any) {
+	return func(kv.Item) (kv.Item, any) { return kv.Item{Exists: value != nil, Value: value}, nil }
+}

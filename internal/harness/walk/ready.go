@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -43,7 +42,7 @@ func (o *operator) judgeReady(served []process.ID) {
 			if err == nil {
 				break
 			} else if time.Since(begun) > patience {
-				o.fail(Ready, "%v has been ready for %v, and answers no write: %v", h.id, patience, err)
+				fail(Ready, "%v has been ready for %v, and answers no write: %v", h.id, patience, err)
 			}
 			time.Sleep(heartbeat)
 		}
@@ -65,21 +64,7 @@ func (o *operator) allReady(ids []process.ID) (err error) {
 
 // staysReady judges OW15 during a load without a fault. The load must neither start nor end a process.
 func (o *operator) staysReady(load func()) {
-	ctx, cancel := o.within(time.Hour)
-	ids, verdict := o.dueReady(), make(chan error, 1)
-	defer cancel()
-	go func() {
-		var err error
-		for err == nil && wait.For(ctx, heartbeat) == nil {
-			err = o.allReady(ids)
-		}
-		verdict <- err
-	}()
-	load()
-	cancel()
-	if err := <-verdict; err != nil {
-		o.fail(Ready, "under load, and without a fault, %v", err)
-	}
+	demand(Ready, o.beside(o.dueReady(), heartbeat, o.unready, load), "under load, and without a fault")
 }
 
 // overload lets the clients of a process fill the links.
@@ -98,7 +83,7 @@ func (o *operator) cycle(first process.ID, end Kind, away time.Duration) {
 		if time.Sleep(away); away > 0 && o.quorum(members, (*host).runs) {
 			at := o.hosts[without(members, id)[0]]
 			if err := o.write(at, 0); err != nil {
-				o.fail(Paced, "%v answers no write without %v, although all were ready: %v", at.id, id, err)
+				fail(Paced, "%v answers no write without %v, although all were ready: %v", at.id, id, err)
 			}
 		}
 		o.startAndWait(o.hosts[id])
@@ -108,11 +93,6 @@ func (o *operator) cycle(first process.ID, end Kind, away time.Duration) {
 // startAndWait starts a process, and returns as soon as it is ready.
 func (o *operator) startAndWait(h *host) {
 	o.start(h)
-	for begun := time.Now(); ; time.Sleep(eagerness) {
-		if err := o.unready(h); err == nil {
-			return
-		} else if time.Since(begun) > patience {
-			o.fail(Paced, "%v after its restart, %v", patience, err)
-		}
-	}
+	ready := func() error { return o.unready(h) }
+	demand(Paced, persist(patience, eagerness, ready), "%v after its restart", patience)
 }

@@ -36,15 +36,15 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}
-	next := d.keepingMachinesOnRegisters(seed)
+	next := d.keepingMachines(seed)
 	s.Snapshots = seed%6 == 3 || seed%6 == 4
 	if s.Snapshots {
-		next = withRollBack(seed, next)
+		next = next.with(seed, rollBackStream, (*drawer).rollBack)
 	}
 	if seed%6 == 2 {
-		next = withDegrade(seed, next)
+		next = next.with(seed, degradeStream, (*drawer).degrade)
 	}
-	return judgeSteps(playRegisters(t, s, next))
+	return judgeSteps(play(t, s, next))
 }
 
 func registersWeights() []int {
@@ -55,27 +55,13 @@ func registersWeights() []int {
 	}
 }
 
-// nextOnRegisters draws a step. The steps of a story do not count.
-func (d *drawer) nextOnRegisters(k *keeper) (s Step, more bool) {
-	if len(d.ahead) > 0 {
-		s, d.ahead = d.ahead[0], d.ahead[1:]
-		return s, true
-	}
-	for d.left--; d.left >= 0; {
-		if s = d.stepOnRegisters(k); k.can(s) {
-			d.storyOnRegisters(k, s)
-			return s, true
-		}
-	}
-	return Step{}, false
-}
-
 // stepOnRegisters draws a step, which may be impossible. An operator tends to mend what is wrong.
-func (d *drawer) stepOnRegisters(k *keeper) Step {
-	members := slices.Concat(k.now.Members(), k.now.Target)
+func (d *drawer) stepOnRegisters(of *operator) Step {
+	o := registerRules{of}
+	members := slices.Concat(o.newest.Members(), o.newest.Target)
 	s := Step{Do: pick(d, d.urn...), P: pick(d, members...), Haste: d.haste()}
-	if d.IntN(5) == 0 || k.those(k.owes) == nil && d.IntN(4) > 0 {
-		if s.Do = Start; len(k.cuts) > 0 || k.post(s.P).runs() && !k.post(s.P).able() {
+	if d.IntN(5) == 0 || len(o.serving()) == 0 && d.IntN(4) > 0 {
+		if s.Do = Start; len(o.cuts) > 0 || o.host(s.P).runs() && !o.host(s.P).able() {
 			s.Do = Mend
 		}
 	}
@@ -83,21 +69,19 @@ func (d *drawer) stepOnRegisters(k *keeper) Step {
 	case Kill, PowerCut:
 		s.P, s.Busy = pick(d, s.P, s.P, s.P, s.P, 0), d.busy()
 	case Lose: // Also a process that was removed, and has run on.
-		s.P = pick(d, k.posts...).id
+		s.P = pick(d, o.all()...).id
 	case Cut:
 		s.Q = pick(d, members...)
 	case Add, Learn:
-		s.P, s.N, s.At = k.fresh(), arrival, s.P
+		s.P, s.N, s.At = o.fresh(), arrival, s.P
 	case Replace:
-		s.Q, s.N, s.At = k.fresh(), arrival, pick(d, members...)
+		s.Q, s.N, s.At = o.fresh(), arrival, pick(d, members...)
 	case Remove:
 		s.At = pick(d, members...)
 	case Restore:
 		s.N = pick(d, 1, 2, 3, 3)
 	case Cycle:
 		s.N, s.Away = d.IntN(3), d.away()
-	case Throttle, Burst: // No process leads.
-		s = d.slowStep(s.Do, s.P, s.P)
 	case Contend:
 		s.P, s.N = pick(d, 0, s.P), pick(d, 10, 30, 100)
 	case Purge:
@@ -108,10 +92,10 @@ func (d *drawer) stepOnRegisters(k *keeper) Step {
 }
 
 // storyOnRegisters lets half of some steps begin a longer story.
-func (d *drawer) storyOnRegisters(k *keeper, s Step) {
-	others, fresh := without(k.goal, s.P), k.fresh()
-	if d.IntN(2) == 0 || s.Haste > 0 || s.P == 0 || len(others) < 2 || k.Thin > 0 {
-		return
+func (d *drawer) storyOnRegisters(o *operator, s Step) Step {
+	others, fresh := without(o.goal, s.P), o.fresh()
+	if d.IntN(2) == 0 || s.Haste > 0 || s.P == 0 || len(others) < 2 || o.Thin > 0 {
+		return s
 	}
 	switch s.Do {
 	case Lose: // All machines are lost, one after the other.
@@ -131,4 +115,5 @@ func (d *drawer) storyOnRegisters(k *keeper, s Step) {
 		d.ahead = []Step{{Do: pick(d, Stop, Remove), P: others[0]}}
 	default:
 	}
+	return s
 }

@@ -1,7 +1,6 @@
 package walk
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -23,41 +22,38 @@ func emptiedNewcomer(promotion Step, newcomer, stale process.ID) []Step {
 }
 
 // empty breaks a rule of the manual, and judges OW18. Stale is 0, or a member that has never met the process.
-func (k *keeper) empty(p *post, stale process.ID) {
-	k.halt(Kill, p.id)
+func (o registerRules) empty(p *host, stale process.ID) {
+	o.crash(o.cluster.Kill, p.id)
 	p.gone, p.emptied = true, true
 	if stale == 0 {
-		k.cluster.Start(p.id)
+		o.cluster.Start(p.id)
 	} else {
-		k.meetFirst(p.id, stale)
+		o.meetFirst(p.id, stale)
 	}
 	time.Sleep(2 * glance)
-	s, err := p.Status(k.t.Context())
+	s, err := p.acceptor().Status(o.t.Context())
 	if err != nil {
-		_, p.Registers = k.cluster.AwaitEnd(p.id), nil // A peer has told it.
+		o.endCopy(p) // A peer has told it.
 		return
 	}
-	refusal := errors.New("expected a refusal")
-	if p.Config().Join && slices.Contains(s.Configuration.Acceptors(), p.id) {
-		k.must(Guarded, refusal, "the emptied newcomer %v has taken a vote", p.id)
+	if int(p.id) > o.founders && slices.Contains(s.Configuration.Acceptors(), p.id) {
+		fail(Guarded, "the emptied newcomer %v has taken a vote", p.id)
 	}
-	for _, id := range without(k.now.Members(), stale) {
-		if s.Links.Peers[id].Connects > 0 && slices.Contains(k.goal, p.id) {
-			k.must(Guarded, refusal, "%v talks to the emptied voter %v", id, p.id)
+	for _, id := range without(o.newest.Members(), stale) {
+		if s.Links.Peers[id].Connects > 0 && slices.Contains(o.goal, p.id) {
+			fail(Guarded, "%v talks to the emptied voter %v", id, p.id)
 		}
 	}
-	k.halt(Kill, p.id)
+	o.crash(o.cluster.Kill, p.id)
 }
 
 // meetFirst restarts the cluster, so that a stale member meets an emptied process before it hears of the
 // lost directory. The others come later, and do not reach that process.
-func (k *keeper) meetFirst(emptied, stale process.ID) {
-	others := without(k.those((*post).runs), stale)
-	k.halt(PowerCut, 0)
-	k.cut(emptied, others...)
-	k.cluster.Start(emptied, stale)
+func (o registerRules) meetFirst(emptied, stale process.ID) {
+	others := without(o.where((*host).runs), stale)
+	o.suffer(Step{Do: PowerCut})
+	o.cutOff(emptied, others...)
+	o.cluster.Start(emptied, stale)
 	time.Sleep(2 * glance)
-	for _, id := range others {
-		k.cluster.Start(id)
-	}
+	o.sufferAll(Start, others)
 }

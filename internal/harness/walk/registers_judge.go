@@ -3,15 +3,10 @@ package walk
 import (
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"paxon/caspaxos"
-	"paxon/internal/items"
-	"paxon/kv"
-	"paxon/node/backup"
 	"paxon/process"
 )
 
@@ -20,10 +15,10 @@ func quorate(c caspaxos.Configuration, ids []process.ID) bool {
 }
 
 // around returns the able processes that one reaches, and the newest configuration that they know.
-func (s *shop) around(p *post) (reached []process.ID, newest caspaxos.Configuration) {
-	reached = s.those(func(q *post) bool { return q.able() && !s.cuts[[2]process.ID{p.id, q.id}] })
+func (o registerRules) around(p *host) (reached []process.ID, newest caspaxos.Configuration) {
+	reached = o.where(func(q *host) bool { return q.able() && !o.cuts[[2]process.ID{p.id, q.id}] })
 	for _, id := range reached {
-		if c := s.post(id).known; c.Epoch > newest.Epoch {
+		if c := o.host(id).known; c.Epoch > newest.Epoch {
 			newest = c
 		}
 	}
@@ -31,59 +26,63 @@ func (s *shop) around(p *post) (reached []process.ID, newest caspaxos.Configurat
 }
 
 // owes reports whether a process must serve: it proposes, and reaches a quorum.
-func (s *shop) owes(p *post) bool {
-	reached, c := s.around(p)
+func (o registerRules) owes(p *host) bool {
+	reached, c := o.around(p)
 	return p.able() && slices.Contains(c.Proposers, p.id) && quorate(c, reached)
 }
 
 // calm reports whether the cluster is judged, and has neither a fault nor a change.
-func (s *shop) calm() bool {
-	unable := func(id process.ID) bool { return !s.post(id).able() }
-	return s.steady() && len(s.cuts) == 0 && !s.throttled && !slices.ContainsFunc(s.now.Members(), unable)
+func (o registerRules) calm() bool {
+	unable := func(id process.ID) bool { return !o.host(id).able() }
+	return o.steady() && len(o.cuts) == 0 && !o.throttled && !slices.ContainsFunc(o.newest.Members(), unable)
 }
 
-func (s *shop) steady() bool { return s.settled && len(s.now.Target) == 0 }
+func (o registerRules) serving() []process.ID { return o.where(o.owes) }
 
 // eventually waits until a check passes. Thin links and slow disks get the time for a change of members
 // besides.
-func (k *keeper) eventually(p Property, pause time.Duration, check func() error) {
-	wait := patience/2 + k.Thin.Time(4*k.scanBytes()) + k.rewriteTime()
-	for begun := time.Now(); ; time.Sleep(pause) {
-		k.look()
-		err := check()
-		if err == nil {
-			return
-		} else if time.Since(begun) > wait {
-			k.must(p, err, "after %v", wait.Round(time.Second))
-		}
-	}
+func (o registerRules) eventually(p Property, pause time.Duration, check func() error) {
+	wait := patience/2 + o.Thin.Time(4*o.scanBytes()) + o.rewriteTime()
+	err := persist(wait, pause, func() error {
+		o.look()
+		return check()
+	})
+	demand(p, err, "after %v", wait.Round(time.Second))
 }
 
-// judge waits until the cluster has done all that it owes.
-func (k *keeper) judge() {
-	k.eventually(Ends, heartbeat, k.unfinished)
-	for _, p := range k.posts {
-		k.eventually(Serves, heartbeat, func() error { return k.probe(p) })
-		k.eventually(Ready, heartbeat, func() error {
+// rewriteTime is how long a slow disk needs to rewrite the keys of all bursts, as a change of members does.
+func (o registerRules) rewriteTime() time.Duration {
+	if !o.throttled {
+		return 0
+	}
+	const copies = 2 // The promise stores the value, and so does the vote.
+	return diskTime(copies * o.bursts * burstBytes)
+}
+
+func (o registerRules) judge(bool) {
+	o.eventually(Ends, heartbeat, o.unfinished)
+	for _, p := range o.all() {
+		o.eventually(Serves, heartbeat, func() error { return o.probeAt(p) })
+		o.eventually(Ready, heartbeat, func() error {
 			switch {
-			case k.owes(p):
-				return k.unready(p)
-			case p.runs() && p.paused == nil && k.unready(p) == nil && k.append(p) != nil:
+			case o.owes(p):
+				return o.unready(p)
+			case p.runs() && !p.paused && o.unready(p) == nil && o.append(p) != nil:
 				return fmt.Errorf("%v is ready, and answers no write", p.id)
 			}
 			return nil
 		})
 	}
-	k.must(Continues, k.numbers.look(), "a restored cluster")
-	if k.settled = true; k.steady() && !slices.Equal(k.now.Acceptors(), k.goal) {
-		k.must(AsAsked, fmt.Errorf("expected %v", k.goal), "the acceptors are %v", k.now.Acceptors())
+	demand(Continues, o.numbers.look(), "a restored cluster")
+	if o.served = true; o.steady() && !slices.Equal(o.newest.Acceptors(), o.goal) {
+		fail(AsAsked, "the acceptors are %v: expected %v", o.newest.Acceptors(), o.goal)
 	}
 }
 
-func (k *keeper) unready(p *post) error {
-	ctx, cancel := k.within(commandTime)
+func (o registerRules) unready(p *host) error {
+	ctx, cancel := o.within(commandTime)
 	defer cancel()
-	if err := p.Ready(ctx); err != nil {
+	if err := p.acceptor().Ready(ctx); err != nil {
 		return fmt.Errorf("%v is not ready: %w", p.id, err)
 	}
 	return nil
@@ -91,86 +90,73 @@ func (k *keeper) unready(p *post) error {
 
 // unfinished returns an error while a change of members goes on that has all the processes that it needs.
 // A cut may part the driver from a newcomer, so nothing is due then.
-func (k *keeper) unfinished() error {
-	able, c := k.around(&post{})
+func (o registerRules) unfinished() error {
+	able, c := o.around(&host{})
 	awaited := func(id process.ID) bool {
-		return !k.post(id).able() && !slices.Contains(c.Prepare.Members(), id)
+		return !o.host(id).able() && !slices.Contains(c.Prepare.Members(), id)
 	}
-	if len(c.Target) == 0 || len(k.cuts) > 0 || slices.ContainsFunc(c.Target, awaited) || !quorate(c, able) ||
-		!c.FormerPrepare.Blocks(able) || !c.FormerAccept.Blocks(able) || k.those(k.owes) == nil {
+	if len(c.Target) == 0 || len(o.cuts) > 0 || slices.ContainsFunc(c.Target, awaited) || !quorate(c, able) ||
+		!c.FormerPrepare.Blocks(able) || !c.FormerAccept.Blocks(able) || len(o.serving()) == 0 {
 		return nil
 	}
-	k.repeat()
+	o.repeat()
 	return fmt.Errorf("%v have not become the members", c.Target)
 }
 
-// probe writes and reads at a process that owes service, and judges OW1.
-func (k *keeper) probe(p *post) error {
-	if !k.owes(p) {
+func (o registerRules) probe() (all error) {
+	for _, p := range o.all() {
+		all = errors.Join(all, o.probeAt(p))
+	}
+	return all
+}
+
+// probeAt writes and reads at a process if it owes service, and judges OW1.
+func (o registerRules) probeAt(p *host) error {
+	if !o.owes(p) {
 		return nil
 	}
-	if err := k.append(p); err != nil {
+	if err := o.append(p); err != nil {
 		return err
 	}
-	list, err := k.change(p, listKey, nil)
+	list, err := o.read(p)
 	if err != nil {
 		return err
 	}
-	k.must(OneOrder, k.ledger.compare(p.id.String(), listed(strings.Fields(list))), "in the shared key")
-	key := k.newValue()
-	if old := fmt.Sprint("v", k.names/2); k.cold[old] != "" {
-		return k.put(p, old, "")
+	o.compare(p.id.String(), list)
+	key := o.newValue()
+	if old := fmt.Sprint("v", o.names/2); o.cold[old] != "" {
+		return o.put(p, old, "")
 	}
-	return k.put(p, key, key)
+	return o.put(p, key, key)
 }
 
-// backup takes a backup at a process, and judges OW1 for all keys.
-func (k *keeper) backup(p *post) {
-	ctx, cancel := k.within(patience + k.Thin.Time(4*k.scanBytes()))
-	defer cancel()
-	b, found := &stock{cold: maps.Clone(k.cold)}, map[string]string{}
-	k.must(Ends, items.Each(ctx, p.Registers, func(key string, item kv.Item) error {
-		b.items = append(b.items, backup.Item{Key: key, Version: item.Version, Value: item.Value})
-		found[key] = string(item.Value)
-		return nil
-	}), "%v gives no backup", p.id)
-	for key, value := range k.cold {
-		if found[key] != value {
-			k.must(OneOrder, fmt.Errorf("expected %.20q", value), "%v has %.20q at %s", p.id, found[key], key)
-		}
-	}
-	b.list = listed(strings.Fields(found[listKey]))
-	k.must(OneOrder, k.ledger.compare("the backup", b.list), "in the shared key")
-	k.saved = b
-}
+func (o registerRules) backUp(p *host) { o.takeBackup(p, patience+o.Thin.Time(4*o.scanBytes())) }
 
 // scanBytes is what a rewrite of all keys sends: each value comes from each other acceptor, and goes there.
-func (s *shop) scanBytes() (bytes int) {
-	for _, value := range s.cold {
-		bytes += 2 * len(value) * max(len(s.now.Acceptors())-1, 1)
+func (o registerRules) scanBytes() (bytes int) {
+	for _, value := range o.cold {
+		bytes += 2 * len(value) * max(len(o.newest.Acceptors())-1, 1)
 	}
 	return bytes
 }
 
-func (s *shop) sent() (bytes int) {
-	for _, p := range s.posts {
-		up, _ := s.cluster.Carried(p.id)
+func (o registerRules) sentBytes() (bytes int) {
+	for _, p := range o.all() {
+		up, _ := o.cluster.Carried(p.id)
 		bytes += int(up)
 	}
 	return bytes
 }
 
-// heal ends all faults, and judges the cluster and all its keys for the last time.
-func (k *keeper) heal() {
-	k.mend()
-	k.limit(0)
-	for _, id := range k.those(func(p *post) bool { return p.keeps() && !p.runs() }) {
-		k.cluster.Start(id)
+// heal also judges all keys.
+func (o registerRules) heal() {
+	o.mend()
+	o.limit(0)
+	o.sufferAll(Start, o.where(func(p *host) bool { return p.keeps() && !p.runs() }))
+	o.judge(true)
+	serving := o.serving()
+	if len(serving) == 0 || !o.steady() {
+		fail(Serves, "all processes with a directory run, and they are no quorum")
 	}
-	k.judge()
-	serving := k.those(k.owes)
-	if serving == nil || !k.steady() {
-		k.must(Serves, errors.New("they are no quorum"), "all processes with a directory run")
-	}
-	k.backup(k.post(serving[len(serving)-1]))
+	o.backUp(o.host(serving[len(serving)-1]))
 }

@@ -1,7 +1,6 @@
 package walk
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,7 +9,6 @@ import (
 	"time"
 
 	"paxon/caspaxos"
-	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -29,9 +27,6 @@ const (
 	Guarded  Property = "OW18 Guarded"
 	Collects Property = "OW23 Collects"
 )
-
-// The delays between the regions of the CASPaxos paper, one way.
-const nearDelay, farDelay = 11 * time.Millisecond, 87 * time.Millisecond
 
 // onRegisters is String for Registers.
 func (s Step) onRegisters() string {
@@ -58,308 +53,244 @@ func (s Step) onRegisters() string {
 		Replace(s.String())
 }
 
-// can reports whether a step is possible. The operator makes one change at a time, and a quorum keeps its
-// disks.
-func (k *keeper) can(s Step) bool {
-	p := k.post(s.P)
-	member, edits := slices.Contains(k.now.Members(), s.P), k.steady() && k.taker(s) != nil
+// can lets the operator make one change at a time, and a quorum keep its disks.
+func (o registerRules) can(s Step) bool {
+	p := o.host(s.P)
+	member, edits := slices.Contains(o.newest.Members(), s.P), o.steady() && o.driver(s) != nil
 	switch s.Do {
-	case Start:
-		return p.keeps() && !p.runs()
-	case Kill, PowerCut:
-		return p.runs() || s.P == 0
+	case Start, Kill, PowerCut, Throttle, Burst, Restore:
+		return o.possible(s)
 	case Stop, Pause, Stall, Partition:
 		return p.able()
 	case Cut:
-		return p.runs() && k.post(s.Q).runs() && s.P != s.Q
+		return p.runs() && o.host(s.Q).runs() && s.P != s.Q
 	case Lose, Empty:
-		if s.Q != 0 && (s.Q == s.P || k.post(s.Q).gone) {
+		if s.Q != 0 && (s.Q == s.P || o.host(s.Q).gone) {
 			return false
 		}
-		return k.steady() && p.keeps() && quorate(k.now, without(k.those((*post).keeps), s.P))
+		return o.steady() && p.keeps() && quorate(o.newest, without(o.where((*host).keeps), s.P))
 	case Add, Learn:
-		return edits && s.P == k.fresh() && s.P <= lastID && len(k.now.Members()) < 6
+		return edits && s.P == o.fresh() && s.P <= lastID && len(o.newest.Members()) < 6
 	case Replace:
-		if s.SameMachine && !k.vacant(s.P) {
+		if s.SameMachine && !o.vacant(s.P) {
 			return false
 		}
-		return edits && s.Q == k.fresh() && s.Q <= lastID && slices.Contains(k.goal, s.P)
+		return edits && s.Q == o.fresh() && s.Q <= lastID && slices.Contains(o.goal, s.P)
 	case Remove:
-		return edits && member && len(without(k.goal, s.P)) > 0
+		return edits && member && len(without(o.goal, s.P)) > 0
 	case Cancel:
-		return k.settled && k.taker(s) != nil && slices.ContainsFunc(k.now.Target, func(id process.ID) bool {
-			return !k.post(id).started
-		})
+		return o.served && o.driver(s) != nil && o.awaitsStart(o.newest)
 	case Flood:
-		return k.calm() && k.owes(p) && k.Thin > 0
-	case Throttle:
-		return k.Bursts
-	case Burst:
-		return k.canBurst(s)
+		return o.calm() && o.owes(p) && o.Thin > 0
 	case Degrade:
-		return k.canDegrade(s)
+		return o.canDegrade(s)
 	case RollBack:
-		return k.canRollBack(s)
+		// A removed process must not run on, since it hears no marks.
+		return o.calm() && len(o.where((*host).runs)) == len(o.everybody()) && o.canRollBack(s)
 	case Backup:
-		return k.settled && k.owes(p) && k.keepsQuorum(p)
-	case Restore:
-		return k.saved != nil
+		return o.served && o.owes(p) && o.keepsQuorum(p)
 	case Cycle, Distance:
-		return k.calm() && member
+		return o.calm() && member
 	case Contend:
-		return k.steady() && k.rivals()
+		return o.steady() && o.rivals()
 	case Purge:
-		return k.canPurge(s)
+		return o.canPurge(s)
 	default:
 		return s.Do == Mend
 	}
 }
 
+// canDegrade reports whether the cluster serves, also without Q, and nothing else delays a write.
+func (o registerRules) canDegrade(s Step) bool {
+	serving := o.serving()
+	if s.Q != 0 && !slices.Contains(serving, s.Q) {
+		return false
+	}
+	hindered := o.throttled || o.Thin > 0 || len(o.cuts) > 0
+	return o.steady() && !hindered && quorate(o.newest, without(serving, s.Q))
+}
+
 // keepsQuorum reports whether a process also reaches a quorum of the members that an unfinished change leads
 // to. Another process may take that change over at any time, but cannot go on before its newcomer starts.
-func (s *shop) keepsQuorum(p *post) bool {
-	reached, c := s.around(p)
-	waits := slices.ContainsFunc(c.Target, func(id process.ID) bool { return !s.post(id).started })
-	return len(c.Target) == 0 || waits || caspaxos.MajorityOf(c.Target).Enough(reached)
+func (o registerRules) keepsQuorum(p *host) bool {
+	reached, c := o.around(p)
+	return len(c.Target) == 0 || o.awaitsStart(c) || caspaxos.MajorityOf(c.Target).Enough(reached)
+}
+
+// awaitsStart reports whether a change waits for a newcomer that has never run.
+func (o registerRules) awaitsStart(c caspaxos.Configuration) bool {
+	return slices.ContainsFunc(c.Target, func(id process.ID) bool { return !o.host(id).started })
 }
 
 // rivals reports whether several processes serve, and all reach each other. Claims pass no cut link.
-func (s *shop) rivals() bool {
-	for ends := range s.cuts {
-		if s.owes(s.post(ends[0])) && s.owes(s.post(ends[1])) {
+func (o registerRules) rivals() bool {
+	for ends := range o.cuts {
+		if o.owes(o.host(ends[0])) && o.owes(o.host(ends[1])) {
 			return false
 		}
 	}
-	return len(s.those(s.owes)) > 1
+	return len(o.serving()) > 1
 }
 
 // repeat gives an unfinished command to another process if the disk of its driver hangs, as the manual says.
 // Such a driver cannot greet a newcomer, and the others still hear that it drives.
-func (k *keeper) repeat() {
-	drives := func(p *post) bool {
-		ctx, cancel := k.within(linkDelay)
+func (o registerRules) repeat() {
+	drives := func(p *host) bool {
+		ctx, cancel := o.within(linkDelay)
 		defer cancel()
-		s, err := p.Status(ctx)
+		s, err := p.acceptor().Status(ctx)
 		return err == nil && s.Phase != caspaxos.PhaseIdle
 	}
-	at := k.those(func(p *post) bool { return k.owes(p) && !slices.Contains(k.asked.Remove, p.id) })
-	if at != nil && k.those(func(p *post) bool { return p.stalled && drives(p) }) != nil {
-		ctx, cancel := k.within(glance)
+	at := o.where(func(p *host) bool { return o.owes(p) && !slices.Contains(o.asked.Remove, p.id) })
+	if len(at) > 0 && len(o.where(func(p *host) bool { return p.stalled && drives(p) })) > 0 {
+		ctx, cancel := o.within(glance)
 		defer cancel()
-		_, _ = k.post(at[0]).Edit(ctx, k.asked) // OW4 judges the effect.
+		_, _ = o.host(at[0]).acceptor().Edit(ctx, o.asked) // OW4 judges the effect.
 	}
 }
 
-// taker returns the process that takes a command, or nil. It serves, and stays.
-func (k *keeper) taker(s Step) *post {
-	for _, p := range append([]*post{k.post(s.At)}, k.posts...) {
-		if k.owes(p) && p.id != s.P {
+// driver returns the process that takes a command, or nil. It serves, and stays.
+func (o registerRules) driver(s Step) *host {
+	for _, p := range append([]*host{o.host(s.At)}, o.all()...) {
+		if o.owes(p) && p.id != s.P {
 			return p
 		}
 	}
 	return nil
 }
 
-// take carries out a step. With Busy, each process that serves has a client meanwhile.
-func (k *keeper) take(s Step) {
-	if k.throttled && s.is(Burst, Contend) {
-		k.must(Drains, awaitRest(k.cluster, k.bursts, 0), "without a load")
-	}
-	busy := k.those(func(p *post) bool { return s.Busy > 0 && k.owes(p) })
-	_ = k.beside(busy, linkDelay, k.append, func() { // The step may end any process.
+// take gives each process that serves a client during a step with Busy.
+func (o registerRules) take(s Step) {
+	o.awaitRest(s)
+	busy := o.where(func(p *host) bool { return s.Busy > 0 && o.owes(p) })
+	_ = o.beside(busy, linkDelay, o.append, func() { // The step may end any process.
 		time.Sleep(s.Busy)
-		k.do(s)
+		o.do(s)
 	})
 	time.Sleep(s.Haste)
-	if k.settled = false; s.Haste == 0 {
-		k.judge()
+	if o.served = false; s.Haste == 0 {
+		o.judge(true)
 	}
-	k.look()
+	o.look()
 }
 
-func (k *keeper) do(s Step) {
-	switch p := k.post(s.P); s.Do {
-	case Start:
-		k.cluster.Start(s.P)
-	case Stop, Kill, PowerCut:
-		k.halt(s.Do, s.P)
-	case Lose:
-		k.halt(Kill, s.P)
-		p.gone = true
+func (o registerRules) do(s Step) {
+	switch p := o.host(s.P); s.Do {
 	case Empty:
-		k.empty(p, s.Q)
+		o.empty(p, s.Q)
 	case Pause:
-		k.pause(p)
+		o.pause(p)
 	case Stall:
-		k.cluster.StallDisk(s.P)
+		o.cluster.StallDisk(s.P)
 		p.stalled = true
 	case Cut:
-		k.cut(s.P, s.Q)
+		o.cutOff(s.P, s.Q)
 	case Partition:
-		k.cut(s.P, without(k.cluster.Processes(), s.P)...)
+		o.cutOff(s.P, without(o.cluster.Processes(), s.P)...)
 	case Mend:
-		k.mend()
+		o.mend()
 	case Distance:
-		k.place(s.P)
+		place(o.cluster, s.P)
 	case Contend:
-		k.contend(s.P, time.Duration(s.N)*time.Millisecond)
+		o.contend(s.P, time.Duration(s.N)*time.Millisecond)
 	case Purge:
-		k.purge(s)
+		o.purge(s)
 	case Cycle:
-		k.cycle(s)
+		o.cycle(s)
 	case Flood:
-		k.flood(p, s.N<<10)
-	case Throttle:
-		throttle(k.cluster, s.P)
-		k.throttled = true
-	case Burst:
-		k.burden(s)
-	case Degrade:
-		k.degrade(s)
-	case RollBack:
-		k.rollBack(s)
+		o.flood(p, s.N<<10)
 	case Backup:
-		k.unhindered(0, func() { k.backup(p) })
-	case Restore:
-		k.close()
-		k.numbers.restored()
-		k.found(s.N, k.saved)
+		o.unhindered(0, func() { o.backUp(p) })
+	case Add, Learn, Replace, Remove, Cancel:
+		o.unhindered(s.P, func() { o.edit(s) })
 	default:
-		k.unhindered(s.P, func() { k.edit(s) })
-	}
-}
-
-// halt ends a process, or all if that is 0.
-func (s *shop) halt(how Kind, id process.ID) {
-	ids := s.those(func(p *post) bool { return p.runs() && cmp.Or(id, p.id) == p.id })
-	for _, id := range ids {
-		p := s.post(id)
-		p.stalled = false // What waits for the disk is never written.
-		s.resume(p)
-		p.Registers = nil
-	}
-	if c := s.cluster; len(ids) > 0 {
-		map[Kind]func(...process.ID){Stop: c.Stop, Kill: c.Kill, PowerCut: c.PowerFailure}[how](ids...)
+		o.operator.do(s, false)
 	}
 }
 
 // pause holds up the event loop in the answer to a key that is too long, which needs no quorum.
-func (k *keeper) pause(p *post) {
+func (o registerRules) pause(p *host) {
 	over, key := make(chan struct{}), strings.Repeat("k", caspaxos.DefaultLimits().Key+1)
-	p.paused = over
-	k.must(Runs, p.Submit(k.t.Context(), key, nil, func(caspaxos.Outcome) { <-over }), "%v has ended", p.id)
+	p.paused, p.over = true, over
+	err := p.acceptor().Submit(o.t.Context(), key, nil, func(caspaxos.Outcome) { <-over })
+	demand(Runs, err, "%v has ended", p.id)
 	synctest.Wait()
 }
 
-func (s *shop) resume(p *post) {
-	if p.paused != nil {
-		close(p.paused)
+// resume ends the pause of a process of Registers, and the hang of its disk.
+func (s *site) resume(p *host) {
+	if p.over != nil {
+		close(p.over)
+		p.paused, p.over = false, nil
 	}
 	if p.stalled {
 		s.cluster.ResumeDisk(p.id)
+		p.stalled = false
 	}
-	p.paused, p.stalled = nil, false
 }
 
-func (s *shop) cut(p process.ID, others ...process.ID) {
+func (o registerRules) cutOff(p process.ID, others ...process.ID) {
 	for _, q := range others {
-		s.cluster.Cut(p, q)
-		s.cluster.Cut(q, p)
-		s.cuts[[2]process.ID{p, q}], s.cuts[[2]process.ID{q, p}] = true, true
+		o.cluster.Cut(p, q)
+		o.cluster.Cut(q, p)
+		o.cuts[[2]process.ID{p, q}], o.cuts[[2]process.ID{q, p}] = true, true
 	}
 }
 
-func (s *shop) mend() {
-	s.cluster.Heal()
-	clear(s.cuts)
-	unthrottle(s.cluster)
-	s.throttled = false
-	for _, p := range s.posts {
-		s.resume(p)
+func (o registerRules) mend() {
+	o.cluster.Heal()
+	clear(o.cuts)
+	o.throttled = false
+	for _, id := range o.cluster.Processes() {
+		o.cluster.LimitDisk(id, 0)
 	}
-}
-
-// place sets the delays. Without a far process, all are on one network.
-func (s *shop) place(far process.ID) {
-	for _, from := range s.cluster.Processes() {
-		for _, to := range without(s.cluster.Processes(), from) {
-			switch far {
-			case 0:
-				s.cluster.Delay(from, to, linkDelay)
-			case from, to:
-				s.cluster.Delay(from, to, farDelay)
-			default:
-				s.cluster.Delay(from, to, nearDelay)
-			}
-		}
+	for _, p := range o.all() {
+		o.resume(p)
 	}
 }
 
 // cycle judges OW16. It restarts all members from one on, each as soon as the last one is ready.
-func (k *keeper) cycle(s Step) {
-	all := k.now.Members()
+func (o registerRules) cycle(s Step) {
+	all := o.newest.Members()
 	i := slices.Index(all, s.P)
 	for _, id := range slices.Concat(all[i:], all[:i]) {
-		k.halt(Stop+Kind(s.N), id)
+		o.suffer(Step{Do: Stop + Kind(s.N), P: id})
 		time.Sleep(s.Away)
-		for _, at := range k.those(k.owes) {
-			k.must(Paced, k.append(k.post(at)), "without %v, although all were ready", id)
+		for _, at := range o.serving() {
+			demand(Paced, o.append(o.host(at)), "without %v, although all were ready", id)
 		}
-		k.cluster.Start(id)
-		k.eventually(Paced, eagerness, func() error { return k.unready(k.post(id)) })
+		o.cluster.Start(id)
+		o.eventually(Paced, eagerness, func() error { return o.unready(o.host(id)) })
 	}
-}
-
-// command returns the edit of a step, and starts its newcomer.
-func (k *keeper) command(s Step) (e node.Edit) {
-	if e.Cancel = s.Do == Cancel; s.Do == Remove || s.Do == Replace {
-		e.Remove = []process.ID{s.P}
-	}
-	if s.Do == Remove || s.Do == Cancel {
-		return e
-	}
-	id := k.newPost().id
-	if s.SameMachine {
-		k.post(id).address = k.post(s.P).address
-	}
-	if s.N != Late {
-		k.cluster.Start(id)
-	}
-	e.Addresses = map[process.ID]string{id: k.post(id).address}
-	if s.Do == Learn {
-		e.Propose = []process.ID{id}
-	} else {
-		e.Add = []process.ID{id}
-	}
-	return e
 }
 
 // edit changes the members, and judges OW2, OW4 and OW11. Haste interrupts only the steps after the command.
-func (k *keeper) edit(s Step) {
-	calm, at := k.calm(), k.taker(s)
-	reached, _ := k.around(at)
+func (o registerRules) edit(s Step) {
+	calm, at := o.calm(), o.driver(s)
+	reached, _ := o.around(at)
 	if !calm {
 		time.Sleep(2 * glance) // The process notices who hangs.
 	}
-	e, before, scan, begun := k.command(s), k.sent(), k.scanBytes(), time.Now()
-	goal := caspaxos.Edit{Add: e.Add, Remove: e.Remove, Cancel: e.Cancel}.Goal(k.now)
+	e, before, scan, begun := o.prepare(s), o.sentBytes(), o.scanBytes(), time.Now()
+	e.Propose, e.Learn = e.Learn, nil
+	goal := caspaxos.Edit{Add: e.Add, Remove: e.Remove, Cancel: e.Cancel}.Goal(o.newest)
 	safe := caspaxos.MajorityOf(goal).Enough(slices.Concat(reached, e.Add))
-	ctx, cancel := k.within(patience)
+	ctx, cancel := o.within(patience)
 	defer cancel()
-	_, err := at.Edit(ctx, e)
+	_, err := at.acceptor().Edit(ctx, e)
 	if _, refused := errors.AsType[*tob.EditError](err); refused && !safe {
 		return
 	}
-	k.must(Ends, err, "the command at %v", at.id)
-	if k.goal, k.asked = goal, e; !safe {
-		k.must(Serves, errors.New("expected a refusal"), "%v reaches only %v of %v", at.id, reached, goal)
+	demand(Ends, err, "the command at %v", at.id)
+	if o.goal, o.asked = goal, e; !safe {
+		fail(Serves, "%v reaches only %v of %v: expected a refusal", at.id, reached, goal)
 	}
 	if s.Haste > 0 {
 		return
 	}
-	k.eventually(Ends, heartbeat, k.unfinished)
-	talk := int(time.Since(begun).Seconds()+1) * chatter * len(k.posts) * len(k.posts)
-	if sent, most := k.sent()-before, scan+scan/5+4*talk; calm && s.Do == Remove && sent > most {
-		k.must(Once, fmt.Errorf("expected at most %d", most), "the removal has sent %d bytes", sent)
+	o.eventually(Ends, heartbeat, o.unfinished)
+	talk := int(time.Since(begun).Seconds()+1) * chatter * len(o.hosts) * len(o.hosts)
+	if sent, most := o.sentBytes()-before, scan+scan/5+4*talk; calm && s.Do == Remove && sent > most {
+		fail(Once, "the removal has sent %d bytes: expected at most %d", sent, most)
 	}
 }

@@ -35,7 +35,7 @@ func (s Step) salvageWords() (words string) {
 }
 
 // withRescue is next, and then a story that ends with a Salvage. The walk keeps all its earlier steps.
-func withRescue(seed uint64, next func(*operator) (Step, bool)) func(*operator) (Step, bool) {
+func withRescue(seed uint64, next source) source {
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, rescueStream))}
 	begun := false
 	return func(o *operator) (Step, bool) {

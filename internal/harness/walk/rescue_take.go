@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	"paxon/machine"
@@ -66,9 +65,7 @@ func (s Setting) isDefault() bool { return s.Variant == "" || s.Variant == catal
 func (o *operator) inspect(ids []process.ID, debts map[process.ID]debt) (survivors []remains) {
 	for _, id := range ids {
 		r, err := o.examine(o.hosts[id], debts[id])
-		if err != nil {
-			o.fail(Rescues, "%v", err)
-		}
+		demand(Rescues, err, "after a crash")
 		if r != nil {
 			survivors = append(survivors, *r)
 		}
@@ -76,9 +73,7 @@ func (o *operator) inspect(ids []process.ID, debts map[process.ID]debt) (survivo
 	if len(survivors) == 0 {
 		return nil
 	}
-	if err := o.witness.judgeChoice(choose(survivors), survivors); err != nil {
-		o.fail(Rescues, "%v", err)
-	}
+	demand(Rescues, o.witness.judgeChoice(choose(survivors), survivors), "after a crash")
 	return survivors
 }
 
@@ -160,7 +155,7 @@ func (o *operator) canSalvage(s Step) bool {
 	}
 	leader, _ := o.chiefs()
 	others := func(h *host) bool { return h.id != s.P && h.proven && h.able() }
-	calm := o.quiet() && o.now.Target == nil && !o.troubled()
+	calm := o.steady() && !o.troubled()
 	return s.P == leader && calm && o.quorum(o.now.Members, others)
 }
 
@@ -196,22 +191,15 @@ func (o *operator) strand(leader *host) (end func()) {
 	o.tend(Step{Do: Partition, P: leader.id})
 	ctx, cancel := o.within(patience)
 	write := concurrentWrite(leader.program)
-	answers := make([]answer, window)
-	var clients sync.WaitGroup
-	for i := range answers {
-		value := o.newValue()
-		clients.Go(func() {
-			at, err := write(ctx, []byte(value))
-			answers[i] = answer{receipt{at, value}, leader.id, err}
-		})
-		time.Sleep(linkDelay) // Each write gets an instance of its own.
-	}
+	await := atOnce(slices.Repeat([]process.ID{leader.id}, window), func(i int, id process.ID) error {
+		time.Sleep(time.Duration(i) * linkDelay) // Each write gets an instance of its own.
+		return o.record(ctx, id, write, 0)
+	})
+	time.Sleep(window * linkDelay)
 	return func() {
 		cancel()
-		clients.Wait()
-		for _, a := range answers {
-			o.note(a) // Shared disks decide without the links.
-		}
+		_ = await() // Most writes fail, but shared disks decide without the links.
+		o.noteSent()
 	}
 }
 
@@ -224,12 +212,9 @@ func (o *operator) backUpAlone(crashed []remains) (survivors []remains) {
 			continue
 		}
 		var err error
-		if r.backup, err = o.startAndBackUp(h); err != nil {
-			o.fail(Rescues, "%v starts alone, and gives no backup: %v", h.id, err)
-		}
-		if err := o.ledger.judgeBackup(h.id, r.backup.content, r.owes.aged); err != nil {
-			o.fail(Rescues, "%v", err)
-		}
+		r.backup, err = o.startAndBackUp(h)
+		demand(Rescues, err, "%v starts alone, and gives no backup", h.id)
+		demand(Rescues, o.ledger.judgeBackup(h.id, r.backup.content, r.owes.aged), "after a start alone")
 		survivors = append(survivors, r)
 	}
 	return survivors

@@ -3,7 +3,6 @@ package walk
 import (
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"testing/synctest"
 	"time"
@@ -12,11 +11,10 @@ import (
 
 	"paxon/internal/durable"
 	"paxon/node"
-	"paxon/node/nodetest"
 	"paxon/process"
 )
 
-// This file has what both operators know of a disk that is put back to an earlier state.
+// This file has the step in which a disk is put back to an earlier state.
 
 // RollBack starts the voter P on an outdated copy of its directory, and then on the true one. N is the kind
 // of the copy. With Unplugged, the other processes lose their power before the copy starts.
@@ -53,42 +51,25 @@ func (s Step) rollBackWords() string {
 		"%t) and then beside the minority; bring its true directory back", s.P, copied, s.Unplugged)
 }
 
-// withRollBack is next with one RollBack, which comes after a drawn number of steps, as soon as it is
-// possible.
-func withRollBack[O degrader](seed uint64, next func(O) (Step, bool)) func(O) (Step, bool) {
-	d := &drawer{Rand: rand.New(rand.NewPCG(seed, rollBackStream))}
-	before := d.IntN(fewestSteps)
-	taken := false
-	return func(o O) (Step, bool) {
-		if taken || before > 0 {
-			before--
-			return next(o)
-		}
-		s := Step{Do: RollBack, P: pick(d, o.serving()...), N: d.IntN(copyKinds), Unplugged: d.IntN(2) == 0}
-		taken = o.can(s)
-		if taken {
-			return s, true
-		}
-		return next(o)
-	}
+// rollBack draws a RollBack.
+func (d *drawer) rollBack(o *operator) Step {
+	return Step{Do: RollBack, P: pick(d, o.serving()...), N: d.IntN(copyKinds), Unplugged: d.IntN(2) == 0}
 }
 
-// rollBack is the step in one cluster. The functions are those of its operator.
-type rollBack struct {
-	Step
-	cluster   *nodetest.Cluster
-	voters    []process.ID
-	all       []process.ID // The processes that run.
-	early     vfs.FS       // The snapshot of P from the founding, or nil.
-	unaccused bool         // See Setting.
-
-	start func(id process.ID)
-	end   func(how Kind, id process.ID) // How is Stop, Kill or PowerCut.
-	write func(id process.ID) error
-	// files returns the file system of the running P, and err why P has ended. Drop forgets an ended P.
-	files func() vfs.FS
-	err   func() error
-	drop  func()
+// canRollBack requires a cluster without a fault or a change, in which a peer of P stays up.
+func (o *operator) canRollBack(s Step) bool {
+	members, all := o.now.Members, o.everybody()
+	calm := o.steady() && !o.Tended && !o.throttled && !o.Durable
+	if !calm || !slices.Contains(members, s.P) || len(all) < 2 {
+		return false
+	}
+	for _, h := range o.all() {
+		if h.able() != slices.Contains(all, h.id) || h.runs() && !h.hasState {
+			return false
+		}
+	}
+	stays := func(h *host) bool { return !slices.Contains(minority(members, s.P), h.id) }
+	return o.quorum(members, stays) && (s.N != OfFounding || o.hosts[s.P].early != nil)
 }
 
 // minority returns as many of the other voters as a majority can spare.
@@ -96,107 +77,76 @@ func minority(voters []process.ID, p process.ID) []process.ID {
 	return without(voters, p)[:(len(voters)-1)/2]
 }
 
-// take judges OW25. The minority knows nothing of the last write, so with the copy it could lose that.
-func (r rollBack) take() {
-	ignorant := minority(r.voters, r.P)
-	witnesses := without(without(r.all, r.P), ignorant...)
-	r.endAll(Stop, ignorant)
-	outdated := r.copy()
-	r.writeAt(r.P)
+// rollBack judges OW25. The minority knows nothing of the last write, so with the copy it could lose that.
+func (o *operator) rollBack(s Step) {
+	h, ignorant := o.hosts[s.P], minority(o.now.Members, s.P)
+	witnesses := without(without(o.everybody(), s.P), ignorant...)
+	o.sufferAll(Stop, ignorant)
+	outdated := o.copyOf(h, s.N)
+	write := func() error { return o.write(h, 0) }
+	demand(Serves, persist(patience, heartbeat, write), "a bare majority takes no write")
 	time.Sleep(markTime)
-	r.end(Kill, r.P)
-	right := snapshot(r.cluster.Files(r.P), r.P)
-	if r.Unplugged {
-		r.endAll(PowerCut, witnesses)
-		r.startAll(witnesses)
+	o.crash(o.cluster.Kill, s.P)
+	right := snapshot(o.cluster.Files(s.P), s.P)
+	if s.Unplugged {
+		o.sufferAll(PowerCut, witnesses)
+		o.sufferAll(Start, witnesses)
 	}
 
-	r.putBack(outdated)
-	r.start(r.P)
+	o.startOn(h, outdated)
 	time.Sleep(glance)
-	if _, proved := errors.AsType[*node.LostDirectoryError](r.err()); !proved {
-		r.fail("the copy of %v is not found out beside %v, which know of later votes: its error is %v",
-			r.P, witnesses, r.err())
+	if err := coreOf(h.program).Err(); !errors.As(err, new(*node.LostDirectoryError)) {
+		fail(Outdated, "the copy of %v is not found out beside %v, which know of later votes: "+
+			"its error is %v", s.P, witnesses, err)
 	}
-	r.endCopy()
+	o.endCopy(h)
 
-	if r.unaccused {
-		_ = r.cluster.Files(r.P).Remove(r.P.String() + "/starts.json") // It cannot fail in memory.
+	if o.unaccused {
+		_ = o.cluster.Files(s.P).Remove(s.P.String() + "/starts.json") // It cannot fail in memory.
 	}
-	r.endAll(Stop, witnesses)
-	r.start(r.P)
-	r.startAll(ignorant)
+	o.sufferAll(Stop, witnesses)
+	o.start(h)
+	o.sufferAll(Start, ignorant)
 	time.Sleep(glance)
-	for _, id := range append(slices.Clone(ignorant), r.P) {
-		if r.write(id) == nil {
-			r.fail("%v acknowledges a write with the vote of the proved copy of %v", id, r.P)
+	for _, id := range append(slices.Clone(ignorant), s.P) {
+		if o.write(o.hosts[id], 0) == nil {
+			fail(Outdated, "%v acknowledges a write with the vote of the proved copy of %v", id, s.P)
 		}
 	}
-	r.endCopy()
+	o.endCopy(h)
 
-	r.putBack(right)
-	r.start(r.P)
-	r.startAll(witnesses)
+	o.startOn(h, right)
+	o.sufferAll(Start, witnesses)
 }
 
-// copy returns the directory of P as the step asks for it. P runs afterwards.
-func (r rollBack) copy() vfs.FS {
-	switch r.N {
+// copyOf returns a kind of copy of the directory of a process, which runs afterwards.
+func (o *operator) copyOf(h *host, kind int) vfs.FS {
+	switch kind {
 	case OfFounding:
-		return r.early
+		return h.early
 	case OfStopped:
-		r.end(Stop, r.P)
-		defer r.start(r.P)
-		return snapshot(r.cluster.Files(r.P), r.P)
+		o.stop(h)
+		defer o.start(h)
+		return snapshot(o.cluster.Files(h.id), h.id)
 	}
-	return snapshot(r.files(), r.P)
+	return snapshot(h.files, h.id)
 }
 
-// writeAt repeats a write until it is acknowledged.
-func (r rollBack) writeAt(id process.ID) {
-	for begun := time.Now(); ; time.Sleep(heartbeat) {
-		err := r.write(id)
-		if err == nil {
-			return
-		}
-		if time.Since(begun) > patience {
-			panic(&Failure{Property: Serves, What: fmt.Sprintf("a bare majority takes no write: %v", err)})
-		}
+// endCopy ends a process whose directory owes nothing to a backup.
+func (o *operator) endCopy(h *host) {
+	if coreOf(h.program).Err() == nil {
+		o.cluster.Kill(h.id)
 	}
+	_ = o.cluster.AwaitEnd(h.id) // The step has judged the error.
+	h.release()
 }
 
-// endCopy ends P, whose directory owes nothing to a backup.
-func (r rollBack) endCopy() {
-	if r.err() == nil {
-		r.cluster.Kill(r.P)
-	}
-	_ = r.cluster.AwaitEnd(r.P) // The step has judged the error.
-	r.drop()
-}
-
-func (r rollBack) startAll(ids []process.ID) {
-	for _, id := range ids {
-		r.start(id)
-	}
-}
-
-func (r rollBack) endAll(how Kind, ids []process.ID) {
-	for _, id := range ids {
-		r.end(how, id)
-	}
-}
-
-// putBack replaces the directory of P, which is down.
-func (r rollBack) putBack(copied vfs.FS) {
-	files := r.cluster.Files(r.P)
-	if err := files.RemoveAll(r.P.String()); err != nil {
-		r.fail("the directory of %v cannot be deleted: %v", r.P, err)
-	}
-	copyDirectory(copied, files, r.P)
-}
-
-func (rollBack) fail(format string, args ...any) {
-	panic(&Failure{Property: Outdated, What: fmt.Sprintf(format, args...)})
+// startOn replaces the directory of a process that is down, and starts the process.
+func (o *operator) startOn(h *host, copied vfs.FS) {
+	files := o.cluster.Files(h.id)
+	demand(Outdated, files.RemoveAll(h.id.String()), "the directory of %v cannot be deleted", h.id)
+	copyDirectory(copied, files, h.id)
+	o.start(h)
 }
 
 // snapshot copies the directory of a process at one instant. The process may be running.
@@ -213,7 +163,5 @@ func copyDirectory(from, to vfs.FS, id process.ID) {
 	if err == nil {
 		err = durable.SyncDir(to, "")
 	}
-	if err != nil {
-		panic(&Failure{Property: Runs, What: fmt.Sprintf("the files of %v cannot be copied: %v", id, err)})
-	}
+	demand(Runs, err, "the files of %v cannot be copied", id)
 }

@@ -58,9 +58,8 @@ func (s Step) rotWords() string {
 
 // canRot is can for the steps with damage. They begin in a cluster whose processes all serve.
 func (o *operator) canRot(s Step) bool {
-	idle := o.those(o.staying(), func(h *host) bool { return !h.proven || !h.able() || !h.hasState })
 	members := o.now.Members
-	if !o.quiet() || o.now.Target != nil || len(idle) > 0 || o.Tended || o.Thin > 0 || s.P == s.Q ||
+	if !o.allServe() || o.Tended || o.Thin > 0 || s.P == s.Q ||
 		!slices.Contains(members, s.P) || s.Q != 0 && !slices.Contains(members, s.Q) {
 		return false
 	}
@@ -78,9 +77,7 @@ type bit struct {
 
 func (o *operator) readFile(id process.ID, path string) []byte {
 	f, err := o.cluster.Files(id).Open(path)
-	if err != nil {
-		o.fail(Named, "%s is gone, although nothing has replaced it: %v", path, err)
-	}
+	demand(Named, err, "%s is gone, although nothing has replaced it", path)
 	defer f.Close()             //nolint:errcheck // It was only read.
 	content, _ := io.ReadAll(f) // A file in memory does not fail.
 	return content
@@ -92,9 +89,7 @@ func (o *operator) flip(id process.ID, bits []bit) {
 	for _, b := range bits {
 		content := o.readFile(id, b.path)
 		content[b.at] ^= 4
-		if err := durable.Replace(o.cluster.Files(id), b.path, content); err != nil {
-			o.fail(Runs, "%s cannot be written: %v", b.path, err)
-		}
+		demand(Runs, durable.Replace(o.cluster.Files(id), b.path, content), "%s cannot be written", b.path)
 	}
 }
 
@@ -136,7 +131,7 @@ func (o *operator) rotBatch(id process.ID, values []string) (bits []bit, later [
 		refused = cmp.Or(refused, err)
 		o.flip(id, bits)
 	}
-	o.fail(Named, "the check of %v names no damage in the batches of %v: %v", id, values, refused)
+	fail(Named, "the check of %v names no damage in the batches of %v: %v", id, values, refused)
 	return nil, nil
 }
 
@@ -144,9 +139,7 @@ func (o *operator) rotBatch(id process.ID, values []string) (bits []bit, later [
 func (o *operator) rotHistory(victims []process.ID, lose bool) {
 	var values []string
 	for range rotWrites {
-		if err := o.write(o.hosts[victims[0]], rotBytes); err != nil {
-			o.fail(Serves, "%v answers no write: %v", victims[0], err)
-		}
+		demand(Serves, o.write(o.hosts[victims[0]], rotBytes), "%v answers no write", victims[0])
 		values = append(values, fmt.Sprintf("v%d", o.names))
 		time.Sleep(linkDelay) // The storage flushes its index.
 	}
@@ -188,18 +181,14 @@ func (o *operator) rotHistory(victims []process.ID, lose bool) {
 
 // awaitService waits until a process is ready, and has answered a write.
 func (o *operator) awaitService(h *host) {
-	for begun := time.Now(); ; time.Sleep(heartbeat) {
+	serves := func() error {
 		o.look()
-		err := h.program.Node().Ready(o.t.Context())
-		if err == nil {
-			err = o.write(h, 0)
+		if err := o.unready(h); err != nil {
+			return err
 		}
-		if err == nil {
-			return
-		} else if time.Since(begun) > patience {
-			o.fail(Serves, "after %v, %v does not serve: %v", patience, h.id, err)
-		}
+		return o.write(h, 0)
 	}
+	demand(Serves, persist(patience, heartbeat, serves), "after %v, %v does not serve", patience, h.id)
 }
 
 // findDamage reads the whole history of a process. The process must name the damaged file, and go on.
@@ -216,12 +205,12 @@ func (o *operator) findDamage(h *host, bits []bit) {
 			return slices.ContainsFunc(bits, func(b bit) bool { return b.path == d.File })
 		}
 		if !slices.ContainsFunc(h.status.Damaged, named) {
-			o.fail(Named, "%v cannot read instance %d, and its status has %v", h.id, l, h.status.Damaged)
+			fail(Named, "%v cannot read instance %d, and its status has %v", h.id, l, h.status.Damaged)
 		}
 		return
 	}
 	if first, _ := n.Bounds(); first == 1 || o.Subject == Broadcast { // A replica may skip to an image.
-		o.fail(Named, "%v reports no damage, although it has %v", h.id, bits)
+		fail(Named, "%v reports no damage, although it has %v", h.id, bits)
 	}
 }
 
@@ -255,7 +244,7 @@ func (o *operator) rotSnapshots(victims []process.ID) {
 				o.flip(id, bits[id])
 			}
 			if !o.Durable && len(bits[id]) > 0 && s.DamagedImage == "" {
-				o.fail(Named, "%v has no state, and its status names none of %v", id, bits[id])
+				fail(Named, "%v has no state, and its status names none of %v", id, bits[id])
 			}
 			o.start(h)
 		}

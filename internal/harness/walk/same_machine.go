@@ -31,8 +31,8 @@ func joinAs(c *node.Config, address string) {
 func (s Step) replacesByManual() bool { return s.Do == Replace && (s.N == Comes || s.N == Late) }
 
 // keepingMachines is next, with some replacements on the same machine. Every sixth walk begins with one, if
-// its founders can spare a disk.
-func (d *drawer) keepingMachines(seed uint64) func(*operator) (Step, bool) {
+// its founders can spare a disk. The walks of Registers lose enough disks by themselves.
+func (d *drawer) keepingMachines(seed uint64) source {
 	chance := rand.New(rand.NewPCG(seed, machineStream))
 	beginsWithOne := seed%6 == 5
 	return func(o *operator) (Step, bool) {
@@ -51,21 +51,12 @@ func (d *drawer) keepingMachines(seed uint64) func(*operator) (Step, bool) {
 		if s.SameMachine || !s.replacesByManual() {
 			return s, more
 		}
-		if loss := (Step{Do: Lose, P: s.P}); o.can(loss) && chance.Float64() < lossChance {
+		loss := Step{Do: Lose, P: s.P}
+		if o.Subject != Registers && o.can(loss) && chance.Float64() < lossChance {
 			d.ahead = slices.Insert(d.ahead, 0, s)
 			return loss, true
 		}
 		s.SameMachine = o.vacant(s.P) && chance.Float64() < keepChance
-		return s, more
-	}
-}
-
-// keepingMachinesOnRegisters is keepingMachines for Registers, whose walks lose enough disks by themselves.
-func (d *drawer) keepingMachinesOnRegisters(seed uint64) func(*keeper) (Step, bool) {
-	chance := rand.New(rand.NewPCG(seed, machineStream))
-	return func(k *keeper) (Step, bool) {
-		s, more := d.nextOnRegisters(k)
-		s.SameMachine = s.replacesByManual() && k.vacant(s.P) && chance.Float64() < keepChance
 		return s, more
 	}
 }
@@ -75,11 +66,6 @@ func (d *drawer) keepingMachinesOnRegisters(seed uint64) func(*keeper) (Step, bo
 func (s *site) vacant(id process.ID) bool {
 	h := s.hosts[id]
 	return h != nil && h.gone && !h.reused && !s.refiled
-}
-
-// vacant reports whether all processes at the address of one have lost their disks.
-func (s *shop) vacant(id process.ID) bool {
-	return s.those(func(p *post) bool { return p.keeps() && p.address == s.post(id).address }) == nil
 }
 
 // welcomeSuccessor is welcome for the newcomer of a Replace.

@@ -22,6 +22,9 @@ const (
 	Broadcast Subject = "plain broadcast"
 	Machine   Subject = "a machine"
 	Store     Subject = "the store (ordered)"
+	// Registers is the store on CASPaxos. It has no leader, history or machine, so it has rules of its own.
+	// Of a Setting, it takes only Founders, Thin, Bursts and Snapshots.
+	Registers Subject = "the store (registers)"
 )
 
 // Setting is the cluster that a walk begins with.
@@ -62,12 +65,14 @@ type Script struct {
 
 // String lists the steps for an operator.
 func (s Script) String() string {
-	if s.Subject == Registers {
-		return s.onRegisters()
-	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "   0. start %d founders of %s, variant %s", s.Founders, s.Subject,
-		cmp.Or(s.Variant, catalog.Default))
+	fmt.Fprintf(&b, "   0. start %d founders of %s", s.Founders, s.Subject)
+	words := Step.String
+	if s.Subject == Registers {
+		words = Step.onRegisters
+	} else {
+		fmt.Fprintf(&b, ", variant %s", cmp.Or(s.Variant, catalog.Default))
+	}
 	if s.Retain {
 		fmt.Fprintf(&b, ", retainBytes %d, absentBytes %d", retainBytes, absentBytes)
 	}
@@ -81,10 +86,13 @@ func (s Script) String() string {
 		fmt.Fprintf(&b, ", with names, replaceAfter %v, slow images: %t", replaceAfter, s.Slow)
 	}
 	if s.Thin > 0 {
-		fmt.Fprintf(&b, ", on links of %v, with all sizes times %d", s.Thin, thinScale)
+		fmt.Fprintf(&b, ", on links of %v", s.Thin)
+	}
+	if s.Thin > 0 && s.Subject != Registers {
+		fmt.Fprintf(&b, ", with all sizes times %d", thinScale)
 	}
 	for i, step := range s.Steps {
-		fmt.Fprintf(&b, "\n  %2d. %v", i+1, step)
+		fmt.Fprintf(&b, "\n  %2d. %s", i+1, words(step))
 	}
 	return b.String()
 }
@@ -129,10 +137,10 @@ func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	next := d.keepingMachines(seed)
 	s.Snapshots = seed%6 == 5 || seed%12 == 8
 	if s.Snapshots {
-		next = withRollBack(seed, next)
+		next = next.with(seed, rollBackStream, (*drawer).rollBack)
 	}
 	if seed%12 == 10 {
-		next = withDegrade(seed, next)
+		next = next.with(seed, degradeStream, (*drawer).degrade)
 	}
 	return judgeSteps(play(t, s, withRescue(seed, next)))
 }
@@ -172,16 +180,7 @@ func begin(seed uint64, bySeason map[string][]string, wanted string) (*drawer, S
 // Play carries out a script. It returns the steps that were possible, up to the failure.
 func (s Script) Play(t *testing.T) (Script, *Failure) {
 	t.Helper()
-	if s.Subject == Registers {
-		return playRegisters(t, s.Setting, (&drawer{ahead: s.Steps}).nextOnRegisters)
-	}
-	left := s.Steps
-	return play(t, s.Setting, func(*operator) (next Step, more bool) {
-		if more = len(left) > 0; more {
-			next, left = left[0], left[1:]
-		}
-		return next, more
-	})
+	return play(t, s.Setting, (&drawer{ahead: s.Steps}).next)
 }
 
 // shortenPlays bounds the plays of each of the two passes of Shorten.
@@ -232,12 +231,16 @@ func simpler(s Step) []Step {
 }
 
 // play takes steps in a bubble of virtual time, until next has no more.
-func play(t *testing.T, s Setting, next func(*operator) (Step, bool)) (played Script, f *Failure) {
+func play(t *testing.T, s Setting, next source) (played Script, f *Failure) {
 	t.Helper()
 	played.Setting = s
 	synctest.Test(t, func(t *testing.T) {
 		o := newOperator(t, s)
-		defer func() { f = o.end(recover()) }()
+		defer func() {
+			if o.site != nil { // An unknown variant ends the test before there is one.
+				f = o.trial.end(recover(), o.describe, o.close)
+			}
+		}()
 		o.found(s.Founders, nil)
 		o.judge(true)
 		for step, more := next(o); more; step, more = next(o) {

@@ -1,19 +1,15 @@
 package walk
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
-	"paxon/kv"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
 
-// This file has what both operators know of slow disks, and of bursts of long writes on them.
+// This file has slow disks, and bursts of long writes on them.
 
 // Drains is the property of slow disks.
 const Drains Property = "OW19 Drains"
@@ -85,85 +81,13 @@ func (d *drawer) slowStep(kind Kind, leader, other process.ID) Step {
 	return s
 }
 
-// throttle makes the disk of one process the only slow one. With 0, all disks are slow.
-func throttle(c *nodetest.Cluster, slow process.ID) {
-	unthrottle(c)
-	for _, id := range c.Processes() {
-		if slow == 0 || slow == id {
-			c.LimitDisk(id, slowRate)
-		}
-	}
-}
-
-func unthrottle(c *nodetest.Cluster) {
-	for _, id := range c.Processes() {
-		c.LimitDisk(id, 0)
-	}
-}
-
-// setTo returns the change that gives a key a value.
-func setTo(value []byte) func(kv.Item) (kv.Item, any) {
-	return func(kv.Item) (kv.Item, any) { return kv.Item{Exists: true, Value: value}, nil }
-}
-
-// surge is the clients of a burst. Each sends one write, and waits for it until the bound of OW19.
-type surge struct {
-	step    Step
-	ctx     context.Context
-	cancel  context.CancelFunc
-	clients sync.WaitGroup
-	errs    []error // By client.
-}
-
-func newSurge(ctx context.Context, burst Step, bound time.Duration) *surge {
-	ctx, cancel := context.WithTimeout(ctx, bound)
-	return &surge{step: burst, ctx: ctx, cancel: cancel, errs: make([]error, burst.N)}
-}
-
-// send begins the write of a client at a process. The process that loses its power owes no answer.
-func (s *surge) send(client int, at process.ID, write func(context.Context) error) {
-	s.clients.Go(func() {
-		if err := write(s.ctx); err != nil && at != s.step.P {
-			s.errs[client] = fmt.Errorf("%v has not answered a write: %w", at, err)
-		}
-	})
-}
-
-// await waits for all clients, and returns one of their errors.
-func (s *surge) await() error {
-	s.clients.Wait()
-	return cmp.Or(s.errs...)
-}
-
-// abandon interrupts the clients.
-func (s *surge) abandon() {
-	s.cancel()
-	s.clients.Wait()
-}
-
-// awaitService waits until the disks rest, and a probe succeeds. It returns an error after the bound.
-func (s *surge) awaitService(c *nodetest.Cluster, probe func() error) error {
-	for {
-		err := rests(c)
-		if err == nil {
-			err = probe()
-		}
-		if err == nil || s.ctx.Err() != nil {
-			return err
-		}
-	}
-}
-
-// awaitRest waits until the disks have stored what their processes have copied of some bursts. A process is
-// ready once it has these bytes in memory, but its next vote waits behind them. So a step that bounds the
-// time of a write begins with this.
-func awaitRest(c *nodetest.Cluster, bursts, snapshotBytes int) error {
-	bound := time.Duration(bursts) * drainTime(Step{Do: Burst}, snapshotBytes)
-	for begun := time.Now(); ; {
-		err := rests(c)
-		if err == nil || time.Since(begun) > bound {
-			return err
-		}
+// awaitRest precedes a step. If that bounds the time of a write, it waits until the disks have stored what
+// their processes have copied of the bursts. A process is ready once it has these bytes in memory, but its
+// next vote waits behind them.
+func (o *operator) awaitRest(s Step) {
+	if o.throttled && s.is(Burst, Cycle, Leftover, Contend) {
+		bound := time.Duration(o.bursts) * drainTime(Step{Do: Burst}, o.snapshotBytes())
+		demand(Drains, persist(bound, 0, func() error { return rests(o.cluster) }), "without a load")
 	}
 }
 

@@ -1,8 +1,6 @@
 package walk
 
 import (
-	"bytes"
-	"context"
 	"fmt"
 	"slices"
 	"time"
@@ -10,13 +8,14 @@ import (
 	"paxon/process"
 )
 
-// throttle gives a rate to the disk of a process, or with 0 to all disks. Bursts may follow.
+// throttle makes the disk of one process the only slow one. With 0, all disks are slow. Bursts may follow.
 func (o *operator) throttle(slow process.ID) {
-	throttle(o.cluster, slow)
 	o.throttled = true
 	c := o.cluster
 	for _, id := range c.Processes() {
+		c.LimitDisk(id, 0)
 		if slow == 0 || slow == id {
+			c.LimitDisk(id, slowRate)
 			o.witness.pace(id, func() int64 { return c.Written(id) })
 		} else {
 			o.witness.pace(id, nil)
@@ -30,9 +29,8 @@ func (o *operator) canBurst(s Step) bool {
 	if s.P != 0 && !slices.Contains(serving, s.P) {
 		return false
 	}
-	steady := o.quiet() && o.now.Target == nil && len(serving) > 0
 	// A small table of clients may expire a write that waits.
-	return steady && o.throttled && o.bursts < mostBursts && !o.fewClients
+	return o.steady() && len(serving) > 0 && o.throttled && o.bursts < mostBursts && !o.fewClients
 }
 
 // trialBytes is what a disk may store in vain, because a leader gives up the lead on trial. The cluster then
@@ -44,49 +42,38 @@ func (o *operator) trialBytes() int {
 	return 0
 }
 
-// burden sends a burst to the processes that serve, and judges OW19.
+// burden sends a burst to the processes that serve, and judges OW19. Each client sends one write.
 func (o *operator) burden(s Step) {
 	o.bursts++
-	bound := drainTime(s, o.snapshotBytes()+o.trialBytes())
-	clients := newSurge(o.t.Context(), s, bound)
-	defer clients.abandon()
-	serving := o.serving()
-	answers := make([]*answer, s.N)
-	for i := range answers {
-		id := serving[i%len(serving)]
-		p := o.hosts[id].program
-		value := o.newValue()
-		clients.send(i, id, func(ctx context.Context) error {
-			if kept, isStore := p.(store); isStore {
-				return kept.overwrite(ctx, fmt.Sprint("burst ", i), value, burstBytes/s.N)
-			}
-			payload := bytes.Repeat([]byte(" "), burstBytes/s.N)
-			copy(payload, value)
-			at, err := concurrentWrite(p)(ctx, payload)
-			answers[i] = &answer{receipt{at, value}, id, err}
-			return err
-		})
-	}
+	bound, begun := drainTime(s, o.snapshotBytes()+o.trialBytes()), time.Now()
+	ctx, cancel := o.within(bound)
+	at := slices.Repeat(o.serving(), s.N)[:s.N]
+	await := atOnce(o.seenByClients(at), func(i int, h *host) error {
+		err := o.send(ctx, h, fmt.Sprint("burst ", i), burstBytes/s.N)
+		if err != nil && h.id != s.P { // The process that loses its power owes no answer.
+			return fmt.Errorf("%v has not answered a write: %w", h.id, err)
+		}
+		return nil
+	})
+	defer await() //nolint:errcheck // The crash may end the walk.
+	defer cancel()
 	if s.P != 0 {
 		time.Sleep(crashAfter)
 		o.crash(o.cluster.PowerFailure, s.P)
 		o.start(o.hosts[s.P])
 	}
-	err := clients.await()
-	for _, a := range answers {
-		if a != nil {
-			o.note(*a)
-		}
-	}
+	err := await()
+	o.noteSent()
 	if err == nil {
-		err = clients.awaitService(o.cluster, func() error {
+		err = persist(bound-time.Since(begun), 0, func() error {
+			if err := rests(o.cluster); err != nil {
+				return err
+			}
 			o.look()
 			return o.probe()
 		})
 	}
-	if err != nil {
-		o.fail(Drains, "%v after a burst, %v", bound, err)
-	}
+	demand(Drains, err, "%v after a burst", bound)
 }
 
 // snapshotBytes bounds the snapshots that a burst causes. Only the state of the store has its bytes.
@@ -97,12 +84,4 @@ func (o *operator) snapshotBytes() int {
 	const earlier = burstBytes    // A snapshot follows after as much history as the one before it has bytes.
 	last := o.bursts * burstBytes // It has the whole state.
 	return earlier + last
-}
-
-// overwrite fills a key with repetitions of a value. The writes of a burst leave the shared list alone,
-// because each conflict there would send their bytes again.
-func (s store) overwrite(ctx context.Context, key, value string, size int) error {
-	filler := bytes.Repeat([]byte(value), size/len(value))
-	_, _, err := s.Change(ctx, key, setTo(filler))
-	return err
 }

@@ -8,8 +8,7 @@ import (
 	"paxon/process"
 )
 
-// can reports whether the operator may take a step now.
-func (o *operator) can(s Step) bool { return o.possible(s) && o.leftOut(s) == "" }
+func (o logRules) can(s Step) bool { return o.possible(s) && o.leftOut(s) == "" }
 
 // possible reports whether a step is possible now, and within the rules that the manual has for all variants.
 func (o *operator) possible(s Step) bool {
@@ -31,7 +30,7 @@ func (o *operator) possible(s Step) bool {
 	case Truncate:
 		return o.served && o.Subject != Store
 	case Fill:
-		return o.canFill()
+		return o.allServe() && !o.Tended && o.Thin == 0
 	case MoveAll:
 		return true
 	case Backup:
@@ -75,26 +74,22 @@ func (o *operator) otherHolds(h *host) bool {
 	})) > 0
 }
 
-// take carries out a step, and judges the cluster unless the operator is in haste.
-func (o *operator) take(s Step) {
-	if o.throttled && s.is(Burst, Cycle, Leftover) {
-		if err := awaitRest(o.cluster, o.bursts, o.snapshotBytes()); err != nil {
-			o.fail(Drains, "without a load, %v", err)
-		}
-	}
+func (o logRules) take(s Step) {
+	o.awaitRest(s)
 	// A change that waits may complete just after one of its members has ended, before any time-out.
 	must, begun := o.served && o.now.Target == nil, time.Now().Add(s.Busy)
 	o.fewClients = o.fewClients || s.Do == Clients
-	f := o.launch(s)
-	defer f.abandon()
+	ctx, interrupt := o.within(glance) // The cluster may still deliver an interrupted write.
+	await := o.launch(ctx, s)
+	defer await() //nolint:errcheck // The step may end the walk.
+	defer interrupt()
 	must = o.do(s, must)
 	if o.served = false; s.Haste > 0 {
 		time.Sleep(s.Haste - time.Since(begun))
-		f.abandon()
+		interrupt()
 	}
-	for _, a := range f.await() {
-		o.note(a)
-	}
+	_ = await() // The step may end the process.
+	o.noteSent()
 	if s.Haste == 0 {
 		o.judge(must)
 	}
@@ -115,7 +110,7 @@ func (o *operator) do(s Step, must bool) bool {
 	case MoveAll:
 		o.moveAll(s.N == 1)
 	case Backup:
-		o.takeBackup(o.hosts[s.P])
+		o.takeBackup(o.hosts[s.P], patience)
 	case Salvage:
 		must = false
 		o.salvage(s)
@@ -186,7 +181,7 @@ func (o *operator) suffer(s Step) {
 		}
 		files := o.cluster.Files(h.id)
 		if err := files.RemoveAll(files.PathJoin(h.id.String(), "machine")); err != nil {
-			o.fail(Runs, "the state of %v cannot be deleted: %v", h.id, err)
+			fail(Runs, "the state of %v cannot be deleted: %v", h.id, err)
 		}
 		h.emptied = true
 		o.start(h)
@@ -195,6 +190,13 @@ func (o *operator) suffer(s Step) {
 		if s.Do == Lose {
 			h.gone = true
 		}
+	}
+}
+
+// sufferAll starts or ends some processes, one after the other.
+func (o *operator) sufferAll(kind Kind, ids []process.ID) {
+	for _, id := range ids {
+		o.suffer(Step{Do: kind, P: id})
 	}
 }
 
@@ -212,7 +214,7 @@ func (o *operator) flood(must bool) {
 			size := o.scaled(floodBytes)
 			o.hauled += size
 			if err := o.write(at, size); err != nil && must && o.Thin > 0 {
-				o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
+				fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
 			} else if err != nil {
 				break // The judge tries again.
 			}
@@ -243,9 +245,8 @@ func (o *operator) truncate() {
 	for _, id := range o.those(o.staying(), func(h *host) bool { return h.proven && h.able() }) {
 		ctx, cancel := o.within(patience)
 		err := o.hosts[id].program.truncate(ctx)
-		if cancel(); err != nil {
-			o.fail(Ends, "%v does not truncate: %v", id, err)
-		}
+		cancel()
+		demand(Ends, err, "%v does not truncate", id)
 	}
 }
 
@@ -278,13 +279,11 @@ func (o *operator) moveAll(swap bool) {
 	}
 }
 
-func (o *operator) takeBackup(h *host) {
-	ctx, cancel := o.within(patience)
+func (o *operator) takeBackup(h *host, wait time.Duration) {
+	ctx, cancel := o.within(wait)
 	defer cancel()
 	b, err := h.program.backup(ctx)
-	if err != nil {
-		o.fail(Ends, "%v takes no backup: %v", h.id, err)
-	}
+	demand(Ends, err, "%v takes no backup", h.id)
 	o.compare("the backup", b.content)
 	o.backup = b
 }

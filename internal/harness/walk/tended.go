@@ -26,7 +26,7 @@ const (
 func (o *operator) canTend(s Step) bool {
 	fresh := s.Q == o.fresh() && s.Q <= lastID
 	works := func(id process.ID) bool { return slices.Contains(o.staying(), id) && o.hosts[id].proven }
-	calm := o.quiet() && o.now.Target == nil
+	calm := o.steady()
 	two := calm && len(o.now.Acceptors()) > 2 && s.P != s.Q && works(s.P) && works(s.Q)
 	switch s.Do {
 	case Join:
@@ -85,10 +85,10 @@ func (o *operator) tend(s Step) {
 
 // join starts a newcomer. The operator gives it up if no member admits it.
 func (o *operator) join(h *host) {
-	due := o.quiet() && o.now.Target == nil
+	due := o.steady()
 	err := o.cluster.TryStart(h.id)
 	if err != nil && due {
-		o.fail(Ends, "%v cannot join, although the cluster serves: %v", h.id, err)
+		fail(Ends, "%v cannot join, although the cluster serves: %v", h.id, err)
 	}
 	if h.gone = err != nil; h.gone {
 		h.faded = time.Now().Add(-joinTime) // It may have been admitted.
@@ -189,10 +189,10 @@ func (o *operator) judgeVoters() {
 		voters = o.now.Goal()
 	}
 	if len(voters) < o.wanted {
-		o.fail(Voters, "the voters are %v: expected %d", voters, o.wanted)
+		fail(Voters, "the voters are %v: expected %d", voters, o.wanted)
 	}
 	if unable := o.those(o.now.Members, (*host).unable); len(unable) > 0 {
-		o.fail(Able, "%v votes, and cannot run the machine", unable[0])
+		fail(Able, "%v votes, and cannot run the machine", unable[0])
 	}
 }
 

@@ -39,14 +39,10 @@ func (d *drawer) tendedStep(o *operator) Step {
 	learner := pick(d, without(o.now.Learners, o.now.Members...)...)
 	leader, holder := o.chiefs()
 	switch s.Do {
-	case Start:
-		s.P = pick(d, o.all()...).id
 	case Kill, PowerCut:
 		s.P = pick(d, s.P, s.P, leader, 0)
 	case Replace:
 		s.Q, s.N = learner, Known
-	case Restore:
-		s.P, s.N = 0, pick(d, 1, 1, 2, 3)
 	case Join:
 		s.P, s.Q, s.N = 0, fresh, pick(d, AsMember, AsMember, AsSpare, AsSpare, AsLearner, TooOld, Broken)
 	case Rejoin:
@@ -55,12 +51,10 @@ func (d *drawer) tendedStep(o *operator) Step {
 		s.P, s.Q = pick(d, s.P, leader, leader), pick(d, other, holder)
 	case Partition, Pause:
 		s.P, s.Q = pick(d, s.P, leader, holder), pick(d, 0, other, learner)
-	case Cycle:
-		s.N, s.Away = d.IntN(3), d.away()
 	case Block:
 		s.Q = holder
-	case Flood, Truncate, Cancel, Wait:
-		s.P = 0
+	case Start, Restore, Cycle, Flood, Truncate, Cancel, Wait:
+		s = d.details(o, s, fresh, Comes)
 	default:
 	}
 	return s

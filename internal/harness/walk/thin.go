@@ -56,7 +56,7 @@ func (o *operator) judgeBytes() {
 		lacked, got := now.hauled-h.meter.hauled, now.received-h.meter.received
 		talk := int(now.at.Sub(h.meter.at).Seconds() * chatter * float64(len(o.hosts)))
 		if most := copies*lacked + lacked/8 + 2*o.scaled(floodBytes) + talk; got > most {
-			o.fail(Once, "%v has got %d bytes for floods of %d: expected at most %d", id, got, lacked, most)
+			fail(Once, "%v has got %d bytes for floods of %d: expected at most %d", id, got, lacked, most)
 		}
 		h.meter = now
 	}

@@ -75,9 +75,7 @@ func (o *operator) sharedDisks(cluster string) []string {
 		for range max(o.Disks, 1) {
 			o.shared = append(o.shared, o.t.TempDir())
 		}
-		if err := disks.Format(cluster, o.shared); err != nil {
-			o.fail(Runs, "the shared disks cannot be formatted: %v", err)
-		}
+		demand(Runs, disks.Format(cluster, o.shared), "the shared disks cannot be formatted")
 	}
 	return o.shared
 }
