@@ -26,9 +26,9 @@ func (k link) connection() *connection {
 	return c
 }
 
-// reach returns the address of the target. While the link is held, the target is not connected.
+// reach returns the address of the target. While either process is isolated, the target is not connected.
 func (k link) reach(ctx context.Context) string {
-	if !k.connection().admit(ctx) {
+	if !k.connection().admit(ctx, &lane{}) {
 		return ""
 	}
 	return k.target
@@ -38,30 +38,31 @@ func (k link) reach(ctx context.Context) string {
 func (k link) carry(ctx context.Context, end func(), dialer, target net.Conn) {
 	c := k.connection()
 	var group sync.WaitGroup
-	pass := func(from io.Reader, to net.Conn, identify func(b []byte) (int, bool)) {
-		q := newQueue()
+	pass := func(sender, receiver int, in, out net.Conn, identify func(b []byte) (int, bool)) {
+		a, q := k.links.lane(sender, receiver), newQueue(ctx, k.links.inFlight)
+		from := io.Reader(&entrance{links: k.links, lane: a, from: in, end: end})
+		if k.links.limited.Load() {
+			if tcp, ok := in.(*net.TCPConn); ok && !k.links.shallow {
+				_ = tcp.SetReadBuffer(queueBytes / 4) // Without it, the queue is only longer.
+			}
+			from = k.links.limit(ctx, &group, from, sender, receiver)
+		}
 		group.Go(func() {
 			defer q.end()
-			c.read(ctx, from, q, identify)
+			c.read(from, a, q, identify)
 		})
 		group.Go(func() {
 			defer end()
-			c.write(ctx, to, q)
+			c.write(ctx, out, a, q)
 		})
 	}
-	pass(k.links.limit(ctx, &group, dialer, k.from, k.to), target, k.identify)
-	pass(k.links.limit(ctx, &group, target, k.to, k.from), dialer, nil)
+	pass(k.from, k.to, dialer, target, k.identify)
+	pass(k.to, k.from, target, dialer, nil)
 	group.Wait()
 }
 
 // limit returns the bytes of a connection as they pass the uplink of one process and the downlink of another.
-func (l *Links) limit(ctx context.Context, group *sync.WaitGroup, c net.Conn, from, to int) io.Reader {
-	if !l.limited.Load() {
-		return c
-	}
-	if tcp, ok := c.(*net.TCPConn); ok {
-		_ = tcp.SetReadBuffer(queueBytes / 4) // Without it, the queue is only longer.
-	}
+func (l *Links) limit(ctx context.Context, group *sync.WaitGroup, c io.Reader, from, to int) io.Reader {
 	r, w := io.Pipe()
 	stream := l.network.Writer(from, to, w)
 	context.AfterFunc(ctx, stream.Abort)
@@ -78,9 +79,7 @@ const (
 	leastRead = 4 << 10
 )
 
-func (c *connection) read(
-	ctx context.Context, from io.Reader, q *queue, identify func(b []byte) (int, bool),
-) {
+func (c *connection) read(from io.Reader, a *lane, q *queue, identify func(b []byte) (int, bool)) {
 	var free []byte
 	for {
 		if len(free) < leastRead {
@@ -95,7 +94,7 @@ func (c *connection) read(
 					c.source.Store(int64(source))
 				}
 			}
-			if !q.put(ctx, chunk{b, now.Add(c.wait())}) {
+			if !q.put(chunk{b, now.Add(c.wait(a))}) {
 				return
 			}
 		}
@@ -105,28 +104,31 @@ func (c *connection) read(
 	}
 }
 
-func (c *connection) wait() time.Duration {
-	source := int(c.source.Load())
-	if source == unidentified {
-		return 0
+// wait is the delay of the link, and that of the faults of a lane.
+func (c *connection) wait(a *lane) time.Duration {
+	c.links.mu.Lock()
+	d := a.delay
+	c.links.mu.Unlock()
+	if source := int(c.source.Load()); source != unidentified {
+		d += c.delay(source)
 	}
-	return c.delay(source)
+	return d
 }
 
-func (c *connection) write(ctx context.Context, to net.Conn, q *queue) {
-	a, err := newAlarm(ctx)
+func (c *connection) write(ctx context.Context, to net.Conn, a *lane, q *queue) {
+	timer, err := newAlarm(ctx)
 	if err != nil {
 		return // Without it the delay would be wrong. Whoever has dialled does so again.
 	}
-	defer a.close()
+	defer timer.close()
 	var batch []chunk
 	for {
-		batch = q.take(ctx, batch)
+		batch = q.take(batch)
 		if len(batch) == 0 {
 			return
 		}
 		for _, next := range batch {
-			if !a.wait(next.due) || !c.admit(ctx) {
+			if !timer.wait(next.due) || !c.admit(ctx, a) {
 				return
 			}
 			if _, err := to.Write(next.bytes); err != nil {
@@ -137,12 +139,12 @@ func (c *connection) write(ctx context.Context, to net.Conn, q *queue) {
 	}
 }
 
-// admit waits until the link is not held, and says whether ctx has not ended.
-func (c *connection) admit(ctx context.Context) bool {
+// admit waits until a lane is not held and neither process is isolated. It says whether ctx has not ended.
+func (c *connection) admit(ctx context.Context, a *lane) bool {
 	l := c.links
 	for {
 		l.mu.Lock()
-		held, changed := l.held[int(c.source.Load())] || l.held[c.to], l.changed
+		held, changed := a.held > 0 || l.isolated[int(c.source.Load())] || l.isolated[c.to], l.changed
 		l.mu.Unlock()
 		if !held {
 			return ctx.Err() == nil

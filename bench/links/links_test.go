@@ -77,6 +77,27 @@ func TestLinks(t *testing.T) {
 	}
 }
 
+// N5. The lower processes share one link to the target of AddShared, so a cut of one hits all.
+func TestACutOfASharedLinkEndsTheConnectionsThatHaveLostBytes(t *testing.T) {
+	l := links.NewShallow()
+	defer l.Close()
+	address, err := l.AddShared(4, echo(t), nil, nil)
+	require.NoError(t, err)
+	c, err := net.Dial("tcp", address)
+	require.NoError(t, err)
+	defer c.Close()
+	exchange(t, c, "hello")
+	require.EqualValues(t, len("hello"), l.Busiest())
+
+	mend := l.Cut(2, 4, false)
+	_, err = c.Write(make([]byte, 32<<20)) // The sockets hold less, so the link has read some of it.
+	require.NoError(t, err)
+	require.Zero(t, l.Busiest())
+	mend()
+	rest, _ := io.ReadAll(c) // The error is the reset.
+	require.Empty(t, rest)
+}
+
 // More bytes than are ever in flight come whole, and in order.
 func TestBytesInOrder(t *testing.T) {
 	l := links.New()

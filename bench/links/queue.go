@@ -12,88 +12,64 @@ type chunk struct {
 	due   time.Time
 }
 
-// mostInFlight bounds the bytes of one direction of a connection. It is enough for 100 MB/s over 600 ms.
-const mostInFlight = 64 << 20
-
 // queue has the chunks in flight of one direction. One goroutine puts, and another one takes.
 type queue struct {
-	more, room chan struct{} // Each has room for one signal.
+	most int // Bytes.
 
-	mu     sync.Mutex
-	chunks []chunk
-	bytes  int // Including those that are taken, but not written.
-	ended  bool
+	mu      sync.Mutex
+	changed sync.Cond
+	chunks  []chunk
+	bytes   int // Including those that are taken, but not written.
+	ended   bool
 }
 
-func newQueue() *queue {
-	return &queue{more: make(chan struct{}, 1), room: make(chan struct{}, 1)}
+// newQueue returns a queue that ends with ctx at the latest.
+func newQueue(ctx context.Context, most int) *queue {
+	q := &queue{most: most}
+	q.changed.L = &q.mu
+	context.AfterFunc(ctx, q.end)
+	return q
 }
 
-func signal(c chan struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
-	}
-}
-
-// put adds a chunk, and waits while too many bytes are in flight. It returns false if ctx has ended.
-func (q *queue) put(ctx context.Context, c chunk) bool {
+// put adds a chunk, and waits while too many bytes are in flight. It returns false if the queue has ended.
+func (q *queue) put(c chunk) bool {
 	q.mu.Lock()
+	defer q.mu.Unlock()
 	q.chunks = append(q.chunks, c)
 	q.bytes += len(c.bytes)
-	full := q.bytes > mostInFlight
-	q.mu.Unlock()
-	signal(q.more)
-	for full {
-		select {
-		case <-q.room:
-		case <-ctx.Done():
-			return false
-		}
-		q.mu.Lock()
-		full = q.bytes > mostInFlight
-		q.mu.Unlock()
+	q.changed.Broadcast()
+	for q.bytes > q.most && !q.ended {
+		q.changed.Wait()
 	}
-	return true
+	return !q.ended
 }
 
 // end tells the goroutine that takes that no chunk follows.
 func (q *queue) end() {
 	q.mu.Lock()
+	defer q.mu.Unlock()
 	q.ended = true
-	q.mu.Unlock()
-	signal(q.more)
+	q.changed.Broadcast()
 }
 
 // take waits for chunks, and returns all that there are. It uses the memory of the last ones. After the
-// last chunk, or when ctx has ended, it returns none.
-func (q *queue) take(ctx context.Context, last []chunk) []chunk {
+// last chunk it returns none.
+func (q *queue) take(last []chunk) []chunk {
 	clear(last)
-	for {
-		q.mu.Lock()
-		chunks, ended := q.chunks, q.ended
-		if len(chunks) > 0 {
-			q.chunks = last[:0]
-		}
-		q.mu.Unlock()
-		if len(chunks) > 0 || ended {
-			return chunks
-		}
-		select {
-		case <-q.more:
-		case <-ctx.Done():
-			return nil
-		}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	for len(q.chunks) == 0 && !q.ended {
+		q.changed.Wait()
 	}
+	chunks := q.chunks
+	q.chunks = last[:0]
+	return chunks
 }
 
 // written says that so many bytes are no longer in flight.
 func (q *queue) written(bytes int) {
 	q.mu.Lock()
-	was := q.bytes
+	defer q.mu.Unlock()
 	q.bytes -= bytes
-	q.mu.Unlock()
-	if was > mostInFlight {
-		signal(q.room)
-	}
+	q.changed.Broadcast()
 }

@@ -7,6 +7,7 @@ import (
 
 	"paxon/client"
 	"paxon/history"
+	waiting "paxon/internal/wait"
 	"paxon/tob"
 )
 
@@ -160,3 +161,6 @@ func unknown(err error) (bool, error) {
 	}
 	return true, err
 }
+
+// wait waits for a time. It returns false if ctx ends before that.
+func wait(ctx context.Context, d time.Duration) bool { return waiting.For(ctx, d) == nil }

@@ -63,7 +63,7 @@ func (r *round) haul(ctx context.Context, send func(int) error, settled func(con
 		return err
 	}
 	r.drained = time.Time{} // No client runs any more.
-	begun, _ := time.Now(), n.busiest()
+	begun, _ := time.Now(), n.links.Busiest()
 	for range hauls {
 		if err := send(r.long); err != nil {
 			return fmt.Errorf("on links of %v (TT9 Moves): %w", n.rate, err)
@@ -76,19 +76,9 @@ func (r *round) haul(ctx context.Context, send func(int) error, settled func(con
 		return nil // The variant promises no bound.
 	}
 	most := int64(mostCopies*hauls*r.long) + int64(chatter*time.Since(begun).Seconds())
-	if carried := n.busiest(); carried > most {
+	if carried := n.links.Busiest(); carried > most {
 		return fmt.Errorf("a link has carried %d bytes for %d delivered: expected at most %d (TT10 Frugal)",
 			carried, hauls*r.long, most)
 	}
 	return nil
-}
-
-// busiest returns the most bytes that one link has carried since the last call.
-func (n *Proxies) busiest() (bytes int64) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	for _, l := range n.links {
-		bytes = max(bytes, l.carried.Swap(0))
-	}
-	return bytes
 }

@@ -2,6 +2,7 @@ package torture
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,14 +14,16 @@ import (
 )
 
 func TestHaulJudgesAnswersAndBytes(t *testing.T) {
-	n := NewProxies()
-	defer n.Close()
-	n.Limit(1e9)
+	n, address, _ := linked(t)
+	c := dial(t, address)
 	r := newRound(Config{Network: n})
-	r.long = r.longBytes()
+	r.long = 1 << 20
 	haul := func(copies int, err error) error {
 		return r.haul(t.Context(), func(size int) error {
-			n.link(1, 2).carried.Add(int64(copies * size))
+			const piece = 32 << 10
+			for range copies * size / piece {
+				say(t, c, strings.Repeat(".", piece))
+			}
 			return err
 		}, func(context.Context) error { return nil })
 	}
@@ -37,7 +40,8 @@ func TestHaulJudgesAnswersAndBytes(t *testing.T) {
 // The uplink needs 32 s to send these retries to four followers once.
 func TestUnansweredCallsOnThinLinksExtendTheTimeToSettle(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n := &Proxies{}
+		n := NewProxies()
+		defer n.Close()
 		r := newRound(Config{Network: n, Processes: 5, Settle: 30 * time.Second})
 		retry := func() time.Duration {
 			for range 20 {
