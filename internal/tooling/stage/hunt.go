@@ -178,20 +178,15 @@ func (h *hunter) choose() {
 	}
 	switch choice {
 	case receive, doubled:
-		if now := h.arrivable(); len(now) > 0 {
-			i := now[h.random.IntN(len(now))]
-			h.arrive(i, choice == doubled && h.messages[i].from != h.messages[i].to)
-		}
+		h.arriveAny(h.random, choice == doubled)
 	case proceed:
 		if h.eventful() {
 			h.World.Step()
 		}
 	case begin:
-		h.begin(h.anyone())
+		h.beginAny(h.random, h.anyone(), h.instances, h.alone)
 	case cancelled:
-		if p := h.anyone(); h.IsUp(p) {
-			h.cancel(p, h.instance())
-		}
+		h.cancelAny(h.random, h.anyone(), h.instances)
 	case crashing:
 		h.Crash(h.anyone())
 	case recovering:
@@ -213,27 +208,6 @@ func (h *hunter) choose() {
 
 func (h *hunter) anyone() process.ID {
 	return process.ID(1 + h.random.IntN(h.assumptions.Processes))
-}
-
-func (h *hunter) instance() register.Instance {
-	return register.Instance(1 + h.random.IntN(h.instances))
-}
-
-// begin begins an operation at a process. It seldom replaces one that is in flight.
-func (h *hunter) begin(p process.ID) {
-	l := h.instance()
-	if !h.IsUp(p) || h.calls[place{p, l}] != nil && h.random.IntN(5) > 0 {
-		return
-	}
-	k := h.NextRound(p, uint64(1+h.random.IntN(3)))
-	if h.random.IntN(3) == 0 && h.highest > k.Number {
-		k = h.highestRound(p)
-	}
-	if h.subject.Other != nil && !h.alone && h.random.IntN(2) == 0 {
-		h.subject.Other(h.Stage, p, l, k, h.value())
-		return
-	}
-	h.Attempt(p, l, k)
 }
 
 // heal ends all faults, and demands that the remaining processes make progress.

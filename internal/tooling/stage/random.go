@@ -68,14 +68,14 @@ func (s *Stage) draw(d dice) []chance {
 	alone := d.IntN(2) == 0 // Only attempts: the properties demand less if there are other writes.
 	anyone := func() process.ID { return process.ID(1 + d.IntN(a.Processes)) }
 	chances := []chance{
-		{40, func() { s.arriveAny(d, false) }},
+		{40, func() { s.arriveAny(d.Rand, false) }},
 		{2 + d.IntN(40), func() {
 			if s.eventful() {
 				s.World.Step()
 			}
 		}},
-		{1 + d.IntN(10), func() { s.beginAny(d, anyone(), alone) }},
-		{d.IntN(2), func() { s.cancelAny(d, anyone()) }},
+		{1 + d.IntN(10), func() { s.beginAny(d.Rand, anyone(), s.subject.Instances, alone) }},
+		{d.IntN(2), func() { s.cancelAny(d.Rand, anyone(), s.subject.Instances) }},
 		{d.IntN(4), func() { s.Crash(anyone()) }},
 		{1 + d.IntN(6), func() { s.Recover(anyone()) }},
 		{d.IntN(3), func() {
@@ -84,7 +84,7 @@ func (s *Stage) draw(d dice) []chance {
 		}},
 	}
 	if a.Duplicates {
-		chances = append(chances, chance{d.IntN(10), func() { s.arriveAny(d, true) }})
+		chances = append(chances, chance{d.IntN(10), func() { s.arriveAny(d.Rand, true) }})
 	}
 	if a.Loss {
 		chances = append(chances, chance{d.IntN(3), func() { s.lose(0) }})
@@ -92,15 +92,16 @@ func (s *Stage) draw(d dice) []chance {
 	return chances
 }
 
-func (s *Stage) arriveAny(d dice, doubled bool) {
+func (s *Stage) arriveAny(d *rand.Rand, doubled bool) {
 	if now := s.arrivable(); len(now) > 0 {
 		i := now[d.IntN(len(now))]
 		s.arrive(i, doubled && s.messages[i].from != s.messages[i].to)
 	}
 }
 
-func (s *Stage) beginAny(d dice, p process.ID, alone bool) {
-	l := register.Instance(1 + d.IntN(s.subject.Instances))
+// beginAny begins an operation in one of the first instances. It seldom replaces one that is in flight.
+func (s *Stage) beginAny(d *rand.Rand, p process.ID, instances int, alone bool) {
+	l := register.Instance(1 + d.IntN(instances))
 	if !s.IsUp(p) || s.calls[place{p, l}] != nil && d.IntN(5) > 0 {
 		return
 	}
@@ -115,8 +116,8 @@ func (s *Stage) beginAny(d dice, p process.ID, alone bool) {
 	s.Attempt(p, l, k)
 }
 
-func (s *Stage) cancelAny(d dice, p process.ID) {
+func (s *Stage) cancelAny(d *rand.Rand, p process.ID, instances int) {
 	if s.IsUp(p) {
-		s.cancel(p, register.Instance(1+d.IntN(s.subject.Instances)))
+		s.cancel(p, register.Instance(1+d.IntN(instances)))
 	}
 }
