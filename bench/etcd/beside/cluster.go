@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -16,6 +15,7 @@ import (
 	"go.uber.org/zap"
 
 	"paxon/bench/tables"
+	"paxon/internal/tooling/launch"
 )
 
 const (
@@ -33,9 +33,8 @@ type cluster struct {
 // process is a member, and a client with one connection to it.
 type process struct {
 	*clientv3.Client
-	command   *exec.Cmd
-	questions io.WriteCloser
-	answers   *os.File
+	child   *launch.Process // Its standard input takes questions.
+	answers *os.File
 }
 
 // start returns a cluster that has all keys of the loads.
@@ -63,7 +62,7 @@ func start(ctx context.Context, system string, o options) (_ *cluster, err error
 		if o.profiles != "" {
 			env = append(env, profileVariable+"="+filepath.Join(o.profiles, fmt.Sprint(system, i, ".pprof")))
 		}
-		p, err := launch(dir+".yaml", env)
+		p, err := spawn(dir+".yaml", env)
 		if err != nil {
 			return nil, err
 		}
@@ -79,22 +78,19 @@ func start(ctx context.Context, system string, o options) (_ *cluster, err error
 	return c, fill(ctx, c.processes[0].Client)
 }
 
-func launch(file string, env []string) (p *process, err error) {
+func spawn(file string, env []string) (*process, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	p = &process{command: exec.Command(self, "--config", file)}
-	if p.questions, err = p.command.StdinPipe(); err != nil {
+	answers, theirs, err := os.Pipe()
+	if err != nil {
 		return nil, err
 	}
-	var theirs *os.File
-	if p.answers, theirs, err = os.Pipe(); err != nil {
-		return nil, err
-	}
-	p.command.Env, p.command.ExtraFiles = append(os.Environ(), env...), []*os.File{theirs}
-	p.command.Stderr = os.Stderr
-	return p, errors.Join(p.command.Start(), theirs.Close())
+	c := exec.Command(self, "--config", file)
+	c.Env, c.ExtraFiles, c.Stderr = append(os.Environ(), env...), []*os.File{theirs}, os.Stderr
+	child, err := launch.Start(c, "")
+	return &process{child: child, answers: answers}, errors.Join(err, theirs.Close())
 }
 
 func (p *process) connect(ctx context.Context, address string) (err error) {
@@ -126,7 +122,7 @@ func (c *cluster) leaderFirst(ctx context.Context) ([]*process, error) {
 func (c *cluster) used() (sum time.Duration, err error) {
 	for _, p := range c.processes {
 		var used time.Duration
-		if _, err := fmt.Fprintln(p.questions); err != nil {
+		if _, err := fmt.Fprintln(p.child.Stdin); err != nil {
 			return 0, err
 		}
 		if _, err := fmt.Fscanln(p.answers, &used); err != nil {
@@ -143,10 +139,10 @@ func (c *cluster) stop() {
 		if p.Client != nil {
 			_ = p.Close()
 		}
-		_, _ = p.questions.Close(), p.answers.Close()
+		_, _ = p.child.Stdin.Close(), p.answers.Close()
 	}
 	for _, p := range c.processes {
-		_ = p.command.Wait()
+		<-p.child.Done()
 	}
 	_ = os.RemoveAll(c.dir)
 }

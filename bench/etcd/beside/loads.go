@@ -184,8 +184,8 @@ func outage(ctx context.Context, c *cluster, d time.Duration) ([]figure, error) 
 	if err != nil {
 		return nil, err
 	}
-	var killed atomic.Bool
-	defer time.AfterFunc(d/4, func() { killed.Store(processes[0].command.Process.Kill() == nil) }).Stop()
+	leader := processes[0].child
+	defer time.AfterFunc(d/4, leader.Kill).Stop()
 	put, last, longest := putter(processes[1].Client, 0), time.Now(), time.Duration(0)
 	for after := 0; after < 100; {
 		attempt, cancel := context.WithTimeout(ctx, attemptTime)
@@ -196,7 +196,7 @@ func outage(ctx context.Context, c *cluster, d time.Duration) ([]figure, error) 
 		if err == nil {
 			longest, last = max(longest, time.Since(last)), time.Now()
 		}
-		if err == nil && killed.Load() {
+		if err == nil && leader.Killed() {
 			after++
 		}
 	}

@@ -18,6 +18,7 @@ import (
 
 	"paxon/bench/peers/weight/store"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/launch"
 	"paxon/internal/wait"
 )
 
@@ -50,13 +51,13 @@ func (c cluster) run(ctx context.Context, program string, during func(context.Co
 	defer cancel(nil)
 	for p := range processes {
 		args := append([]string{strconv.Itoa(p), directory(program, p), c.http[p]}, c.peers...)
-		child := exec.CommandContext(ctx, program, args...)
-		if _, err := child.StdinPipe(); err != nil { // It closes with this program.
+		child, err := launch.Start(exec.CommandContext(ctx, program, args...), "")
+		if err != nil {
 			return err
 		}
 		running.Go(func() {
-			said, err := child.CombinedOutput()
-			cancel(errors.Join(fmt.Errorf("%s has ended: %s", filepath.Base(program), said), err))
+			<-child.Done()
+			cancel(fmt.Errorf("%s has ended: %w", filepath.Base(program), child.Err()))
 		})
 	}
 	return during(ctx)

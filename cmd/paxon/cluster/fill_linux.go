@@ -6,5 +6,5 @@ import "golang.org/x/sys/unix"
 // on a full disk.
 func (m *Child) Fill(size uint64) error {
 	limit := unix.Rlimit{Cur: size, Max: unix.RLIM_INFINITY}
-	return unix.Prlimit(m.cmd.Process.Pid, unix.RLIMIT_FSIZE, &limit, nil)
+	return unix.Prlimit(m.Pid(), unix.RLIMIT_FSIZE, &limit, nil)
 }

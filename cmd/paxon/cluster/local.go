@@ -5,14 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"slices"
-	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -300,85 +298,24 @@ func (l *Local) Run(ctx context.Context, id process.ID) (*Child, error) {
 // Spawn starts a program as a child. Ctrl-C does not reach it, and its standard input ends when this
 // program does. Its output is appended to the file stderr.
 func Spawn(command []string, stderr string) (*Child, error) {
-	m := &Child{stderr: stderr, done: make(chan struct{})}
-	var err error
-	m.file, err = os.OpenFile(m.stderr, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
+	p, err := launch.Start(exec.Command(command[0], command[1:]...), stderr)
 	if err != nil {
 		return nil, err
 	}
-	m.said.File = m.file
-	m.cmd = exec.Command(command[0], command[1:]...)
-	m.cmd.Stdout, m.cmd.Stderr = &m.said, &m.said
-	// A process group of its own, so that Ctrl-C reaches this program alone.
-	m.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	if m.stdin, err = m.cmd.StdinPipe(); err != nil {
-		return nil, errors.Join(err, m.file.Close())
-	}
-	if err := m.cmd.Start(); err != nil {
-		return nil, errors.Join(err, m.file.Close())
-	}
-	go m.wait()
-	return m, nil
+	return &Child{Process: p}, nil
 }
 
 // ErrExited is the Err of a Child that has ended without a failure.
-var ErrExited = errors.New("exit status 0")
+var ErrExited = launch.ErrExited
 
-// Child is a Machine that runs as a child of this program.
+// Child is a Machine that runs as a child of this program. It can also be paused, and ended in order.
 type Child struct {
-	cmd    *exec.Cmd
-	url    string
-	stderr string   // Path.
-	file   *os.File // What stderr names.
-	said   launch.Tail
-	stdin  io.WriteCloser // Closes when this program ends, even by kill -9; the process then ends as well.
-	done   chan struct{}
-	err    error
+	*launch.Process
+	url string
 }
 
 // URL is the base of its HTTP API.
 func (m *Child) URL() string { return m.url }
-
-// Done is closed once it has ended.
-func (m *Child) Done() <-chan struct{} { return m.done }
-
-// Err says why it ended, with the end of its output. Call it once Done is closed.
-func (m *Child) Err() error { return m.err }
-
-// Kill ends it with SIGKILL, also while it is paused, and returns once it is gone.
-func (m *Child) Kill() {
-	_ = m.cmd.Process.Kill() // It may have ended already.
-	<-m.done
-}
-
-// Terminate asks it to end, with SIGTERM.
-func (m *Child) Terminate() { _ = m.cmd.Process.Signal(syscall.SIGTERM) }
-
-// End is Terminate, and returns once the process is gone. The error is Err if the exit status is not 0.
-func (m *Child) End() error {
-	m.Terminate()
-	<-m.done
-	if m.cmd.ProcessState.Success() {
-		return nil
-	}
-	return m.err
-}
-
-// Pause stops it with SIGSTOP until Resume. Both do nothing if the process has ended.
-func (m *Child) Pause() { _ = m.cmd.Process.Signal(syscall.SIGSTOP) }
-
-// Resume lets it go on after Pause.
-func (m *Child) Resume() { _ = m.cmd.Process.Signal(syscall.SIGCONT) }
-
-func (m *Child) wait() {
-	defer close(m.done)
-	err := m.cmd.Wait()
-	if err == nil {
-		err = ErrExited
-	}
-	_ = m.file.Close() // The end of the output is in said.
-	m.err = fmt.Errorf("%w; the end of %s:\n%s", err, m.stderr, &m.said)
-}
 
 // healthy waits until the process answers that it is.
 func (m *Child) healthy(ctx context.Context, id process.ID) error {
@@ -388,16 +325,15 @@ func (m *Child) healthy(ctx context.Context, id process.ID) error {
 	}
 	defer c.Close()
 	var last error
-	err = launch.Await(ctx, m.done, func(ctx context.Context) bool {
+	err = launch.Await(ctx, m.Done(), func(ctx context.Context) bool {
 		last = c.Healthy(ctx)
 		return last == nil
 	})
 	switch {
 	case errors.Is(err, launch.ErrEnded):
-		return &DiedError{id, m.err}
+		return &DiedError{id, m.Err()}
 	case err != nil:
-		return fmt.Errorf("%v is not healthy after %v: %w; the end of %s:\n%s",
-			id, launch.StartTime, last, m.stderr, &m.said)
+		return fmt.Errorf("%v is not healthy after %v: %w; %s", id, launch.StartTime, last, m.Output())
 	}
 	return nil
 }

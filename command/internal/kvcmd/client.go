@@ -169,6 +169,16 @@ func (a Access) client(address string) (*client, error) {
 	return &client{address: address, options: o, bare: !secured && password == ""}, nil
 }
 
+// request sends one command to the process at an address. The answer must be a list of texts.
+func (a Access) request(ctx context.Context, address, command string, args ...any) ([]string, error) {
+	client, err := a.client(address)
+	if err != nil {
+		return nil, err
+	}
+	defer client.close()
+	return redis.Strings(client.do(ctx, command, args...))
+}
+
 // Ready returns nil if the process at an address serves a read, for which it needs a quorum.
 func (a Access) Ready(ctx context.Context, address string) error {
 	client, err := a.client(address)

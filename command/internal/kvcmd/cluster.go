@@ -9,6 +9,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -77,12 +78,11 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 		return err
 	}
 	cli.SurviveClosedPipes() // The processes end with this one.
-	var children []*cluster.Child
+	var children []*launch.Process
 	defer func() { stopAll(children) }()
 	for id := 1; id <= c.Processes; id++ {
-		child, err := cluster.Spawn([]string{
-			executable, "kv", "node", "--config", c.path(id, ".yaml"), "--" + cluster.UntilStdinEnds,
-		}, c.path(id, ".stderr"))
+		args := []string{"kv", "node", "--config", c.path(id, ".yaml"), "--" + cluster.UntilStdinEnds}
+		child, err := launch.Start(exec.Command(executable, args...), c.path(id, ".stderr"))
 		if err != nil {
 			return err
 		}
@@ -245,7 +245,7 @@ func (c Cluster) checkSplit(d directory) error {
 }
 
 // answers waits until a process answers clients.
-func answers(ctx context.Context, child *cluster.Child, address string) error {
+func answers(ctx context.Context, child *launch.Process, address string) error {
 	client := &client{address: address}
 	defer client.close()
 	err := launch.Await(ctx, child.Done(), func(ctx context.Context) bool {
@@ -264,7 +264,7 @@ func answers(ctx context.Context, child *cluster.Child, address string) error {
 }
 
 // watch reports each process that ends, and returns when ctx ends or no process is left.
-func (c Cluster) watch(ctx context.Context, notes io.Writer, children []*cluster.Child) error {
+func (c Cluster) watch(ctx context.Context, notes io.Writer, children []*launch.Process) error {
 	type death struct {
 		id  int
 		err error
@@ -289,18 +289,12 @@ func (c Cluster) watch(ctx context.Context, notes io.Writer, children []*cluster
 }
 
 // stopAll stops processes, and kills those that take too long.
-func stopAll(children []*cluster.Child) {
+func stopAll(children []*launch.Process) {
 	for _, child := range children {
 		child.Terminate()
+		time.AfterFunc(stopTime, child.Kill) // It does nothing once the process has ended.
 	}
-	timer := time.NewTimer(stopTime)
-	defer timer.Stop()
 	for _, child := range children {
-		select {
-		case <-child.Done():
-		case <-timer.C:
-			timer.Reset(0)
-			child.Kill()
-		}
+		<-child.Done()
 	}
 }

@@ -4,24 +4,17 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/gomodule/redigo/redis"
-
 	"paxon/internal/envelope"
 )
 
 // Founding asks the process at an address how far it is from being ready. With permit, it first lets that
 // process found its cluster.
 func (a Access) Founding(ctx context.Context, address string, permit bool) (f envelope.Founding, err error) {
-	client, err := a.client(address)
-	if err != nil {
-		return f, err
-	}
-	defer client.close()
 	var args []any
 	if !permit {
 		args = []any{"STATUS"}
 	}
-	texts, err := redis.Strings(client.do(ctx, "PAXON.INIT", args...))
+	texts, err := a.request(ctx, address, "PAXON.INIT", args...)
 	if err != nil {
 		return f, advise(err)
 	}

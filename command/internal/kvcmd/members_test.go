@@ -39,12 +39,12 @@ func TestMembership(t *testing.T) {
 
 // An ID is written as the processes write it.
 func TestParseProcess(t *testing.T) {
-	id, address, err := parseProcess("04=10.0.0.4:7101")
+	id, address, err := cli.ParseProcess("04=10.0.0.4:7101")
 	require.NoError(t, err)
-	assert.Equal(t, "4", id)
+	assert.Equal(t, "4", number(id))
 	assert.Equal(t, "10.0.0.4:7101", address)
 	for _, wrong := range []string{"", "4", "x=10.0.0.4:7101", "4=10.0.0.4", "=10.0.0.4:7101", "-1=a:1"} {
-		_, _, err := parseProcess(wrong)
+		_, _, err := cli.ParseProcess(wrong)
 		var usage *cli.UsageError
 		require.ErrorAs(t, err, &usage, wrong)
 	}

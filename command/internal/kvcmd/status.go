@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"time"
-
-	"github.com/gomodule/redigo/redis"
 )
 
 // Status returns the status of the process at an address as JSON. If within is not 0, it also returns that of
@@ -15,16 +13,11 @@ import (
 func (a Access) Status(
 	ctx context.Context, address string, within time.Duration,
 ) (own string, others map[string]string, err error) {
-	client, err := a.client(address)
-	if err != nil {
-		return "", nil, err
-	}
-	defer client.close()
 	var args []any
 	if within > 0 {
 		args = []any{within.String()}
 	}
-	texts, err := redis.Strings(client.do(ctx, "PAXON.STATUS", args...))
+	texts, err := a.request(ctx, address, "PAXON.STATUS", args...)
 	switch {
 	case err != nil && strings.Contains(err.Error(), "unknown command"):
 		return "", nil, errors.New("its build has no status at this port: upgrade it, or use its key metrics")

@@ -4,16 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"paxon/command/torture"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/launch"
 	"paxon/internal/tooling/proxy"
 	"paxon/node/disks"
 	"paxon/process"
@@ -47,10 +49,8 @@ type member struct {
 	// nowhere is the address that it announces. It refuses all connections, so no peer bypasses its proxy.
 	nowhere *proxy.Relay
 
-	starts  int
-	command *exec.Cmd
-	killed  atomic.Bool
-	ended   chan struct{}
+	starts int
+	child  *launch.Process // The last start, or nil.
 }
 
 // newCluster prepares the first members and some more processes, and starts none. The caller must close it.
@@ -169,23 +169,18 @@ func (c *cluster) startOne(m *member) (err error) {
 	if err := errors.Join(err, os.WriteFile(args[1], []byte(c.configuration(m)), 0o600)); err != nil {
 		return err
 	}
-	log, err := os.OpenFile(c.path(m, ".log"), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
+	command, log := exec.Command(name, args...), c.path(m, ".log")
+	command.Stdout, command.SysProcAttr = io.Discard, tethered()
+	command.WaitDelay = time.Second // A program may be a script, whose children keep the output open.
+	child, err := launch.Start(command, log)
 	if err != nil {
 		return err
 	}
-	defer log.Close() //nolint:errcheck // Only the child writes.
-	command, ended := exec.Command(name, args...), make(chan struct{})
-	command.Stderr, command.SysProcAttr = log, tethered()
-	if err := command.Start(); err != nil {
-		return err
-	}
-	m.command, m.ended = command, ended
-	m.killed.Store(false)
+	m.child = child
 	go func() {
-		defer close(ended)
-		_ = command.Wait() // ProcessState has the reason.
-		if !m.killed.Load() {
-			why := reason(log.Name())
+		<-child.Done()
+		if !child.Killed() {
+			why := reason(log)
 			c.fail(lapse{fmt.Errorf("%v has ended by itself (%v): %s", m.id, command.ProcessState, why)})
 		}
 	}()
@@ -204,17 +199,13 @@ func reason(log string) string {
 
 // kill ends processes by kill -9, and waits for that.
 func kill(members ...*member) {
+	var kills sync.WaitGroup
 	for _, m := range members {
-		if m.command != nil {
-			m.killed.Store(true)
-			_ = m.command.Process.Kill() // It may have ended already.
+		if m.child != nil {
+			kills.Go(m.child.Kill)
 		}
 	}
-	for _, m := range members {
-		if m.command != nil {
-			<-m.ended
-		}
-	}
+	kills.Wait()
 }
 
 func (c *cluster) close() {

@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"syscall"
 
 	"paxon/client"
 	"paxon/internal/wait"
@@ -45,8 +44,9 @@ func (t *trial) fault(ctx context.Context, kind string) error {
 		*told = kind
 		return t.restart(ctx, t.serving...)
 	case "pause":
-		return errors.Join(m.command.Process.Signal(syscall.SIGSTOP), wait.For(ctx, t.outage),
-			m.command.Process.Signal(syscall.SIGCONT))
+		m.child.Pause()
+		defer m.child.Resume()
+		return wait.For(ctx, t.outage)
 	case "cut":
 		return t.cut(ctx, at, other, m)
 	case "split":

@@ -9,12 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
 	"paxon/command/internal/labcmd/meter"
 	"paxon/internal/tooling/child"
+	"paxon/internal/tooling/launch"
 	"paxon/internal/tooling/lockstep"
 )
 
@@ -129,7 +129,7 @@ func (i *instance) exchange(event []byte) (line []byte, err error) {
 }
 
 func (i *instance) excess(m *meter.Meter) error {
-	if i.said.size() > mostNoise {
+	if i.said.Written() > mostNoise {
 		return fmt.Errorf("floods its standard error: expected at most %d MiB", mostNoise>>20)
 	} else if m.Look(i.command.Process.Pid) > i.Memory {
 		return fmt.Errorf("takes too much memory: expected at most %d MiB", i.Memory>>20)
@@ -166,30 +166,11 @@ func (i *instance) dismiss() error {
 }
 
 // tail keeps the end of an output.
-type tail struct {
-	mutex   sync.Mutex
-	end     []byte
-	written int
-}
+type tail struct{ launch.Tail }
 
-func (t *tail) Write(p []byte) (int, error) {
-	const most = 8 << 10
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	t.end, t.written = append(t.end, p...), t.written+len(p)
-	t.end = t.end[max(0, len(t.end)-most):]
-	return len(p), nil
-}
-
-func (t *tail) size() int {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	return t.written
-}
-
-// lines are the last ones, without the name of a folder. The writer must have ended.
+// lines are the last ones, without the name of a folder.
 func (t *tail) lines(dir string) string {
-	all := strings.Split(strings.ReplaceAll(strings.TrimRight(string(t.end), "\r\n"), dir+"/", ""), "\n")
+	all := strings.Split(strings.ReplaceAll(strings.TrimRight(t.Kept(), "\r\n"), dir+"/", ""), "\n")
 	all = all[max(0, len(all)-20):]
 	for n := range all {
 		all[n] = clipped(strings.TrimSuffix(all[n], "\r"))
