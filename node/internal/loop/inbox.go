@@ -28,21 +28,19 @@ const (
 // That is the loop's own goroutine or, to save a goroutine switch, one that has received packets or runs a
 // timer. All methods are safe for concurrent use.
 type Inbox struct {
-	// Callers holds requests back until the blocking broadcasts that were answered have woken.
-	Callers wait.Gate
-
 	// admit says whether the loop may take packets now. When its answer changes to true, a call must be
 	// posted.
 	admit func() bool
 
-	mu     sync.Mutex
-	wake   sync.Cond // Signals the loop's own goroutine: there is mail, or the state has changed.
-	taken  sync.Cond // Signals the readers of peers: their packets were taken.
-	mail   mail
-	queued map[process.ID]bool // Peers that have packets in mail.
-	begun  map[process.ID]bool // Peers whose last packet in mail is an Incomplete.
-	state  loopState
-	crowd  wait.Crowd // Of the other requests, whose callers sleep where the process cannot count them.
+	mu      sync.Mutex
+	wake    sync.Cond // Signals the loop's own goroutine: there is mail, or the state has changed.
+	taken   sync.Cond // Signals the readers of peers: their packets were taken.
+	mail    mail
+	queued  map[process.ID]bool // Peers that have packets in mail.
+	begun   map[process.ID]bool // Peers whose last packet in mail is an Incomplete.
+	state   loopState
+	Callers wait.Gate  // Of the blocking broadcasts. Each that wakes writes it, so it stays away from mu.
+	crowd   wait.Crowd // Of the other requests, whose callers sleep where the process cannot count them.
 }
 
 // mail is the work for one iteration of the loop.
