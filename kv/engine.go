@@ -25,8 +25,8 @@ type Engine interface {
 	//
 	// Any goroutine may call f, more than once and with different items, so f must have no side effects.
 	//
-	// The error is that of ctx, or says why the outcome is unknown or why the engine cannot serve. Once ctx
-	// has ended, the engine stops calling f. What an earlier call has returned may still take effect.
+	// The error is that of ctx, a *TooLargeError, or says why the outcome is unknown or the engine cannot
+	// serve. Once ctx has ended, the engine stops calling f. An earlier call's item may still take effect.
 	Change(ctx context.Context, key string, f func(Item) (next Item, result any)) (Item, any, error)
 
 	// Begin starts a Change, or a Read if f is nil, and need not wait for its end. Changes of one key take

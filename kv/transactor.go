@@ -15,7 +15,7 @@ type Transactor interface {
 	//
 	// A key may repeat. Its items are then equal, and the last one that f changes counts.
 	//
-	// The error is one of Change, or a *TooLargeError.
+	// The error is one of Change.
 	ChangeAll(
 		ctx context.Context, keys []string, f func([]Item) (next []Item, result any),
 	) ([]Item, any, error)

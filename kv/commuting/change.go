@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"paxon/kv"
-	"paxon/node"
 )
 
 // operation is a change, or a read if f is nil. Its caller reads the outcome once done is closed.
@@ -62,7 +61,7 @@ func (e *Engine) serve(key string) {
 // finish commits some operations, and tells their callers. If their command is too large, each gets its own.
 func (e *Engine) finish(key string, batch []*operation) {
 	left, err := e.commit(key, batch)
-	_, tooLarge := errors.AsType[*node.TooLargeError](err)
+	_, tooLarge := errors.AsType[*kv.TooLargeError](err)
 	for _, o := range left {
 		if tooLarge && len(left) > 1 {
 			e.finish(key, []*operation{o})

@@ -121,7 +121,7 @@ func TestTooLargeFailsAlone(t *testing.T) {
 	_, _, err := small()
 	require.NoError(t, err)
 	_, _, err = large()
-	require.ErrorAs(t, err, new(*node.TooLargeError))
+	require.ErrorAs(t, err, new(*kv.TooLargeError))
 	item, _, err := read()
 	require.NoError(t, err)
 	assert.Len(t, item.Value, 1)
