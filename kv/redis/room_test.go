@@ -7,7 +7,10 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
+	"time"
 
+	redigo "github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -24,20 +27,28 @@ const (
 )
 
 // eachRoom runs a test on both kinds of engine. The hash h and the connection's name are long.
+//
+// The test begins once the engine is idle. The long hash fills a segment of the log, and the storage then
+// prepares the next one in the background. On a disk in memory that takes a megabyte, which would be counted.
 func eachRoom(t *testing.T, test func(*testing.T, *redistest.Client)) {
 	t.Helper()
-	for name, engine := range map[string]kv.Engine{
-		"memory": kvtest.NewMemory(), "ordered": openOrdered(t, 1)[0],
-	} {
+	for _, name := range []string{"memory", "ordered"} {
 		t.Run(name, func(t *testing.T) {
-			c := dial(t, start(t, func(c *redis.Config) {
-				c.Engine, c.Timeout = engine, patience
-				c.Limits = redis.Limits{Value: 2 * roomValue, Answer: roomAnswer}
-			}))
-			long := strings.Repeat("x", roomValue)
-			require.NoError(t, c.Do("HSET", "h", "f", long).Err())
-			require.NoError(t, c.Do("CLIENT", "SETNAME", long).Err())
-			test(t, c)
+			synctest.Test(t, func(t *testing.T) {
+				var engine kv.Engine = kvtest.NewMemory()
+				if name == "ordered" {
+					engine = openOrdered(t, 1)[0]
+				}
+				c := redistest.Dial(t, "", redigo.DialNetDial(redis.Piped(t, redis.Config{
+					Engine: engine, Expiry: kv.NewExpiry(engine, time.Second, quiet()), Logger: quiet(),
+					Timeout: patience, Limits: redis.Limits{Value: 2 * roomValue, Answer: roomAnswer},
+				})))
+				long := strings.Repeat("x", roomValue)
+				require.NoError(t, c.Do("HSET", "h", "f", long).Err())
+				require.NoError(t, c.Do("CLIENT", "SETNAME", long).Err())
+				synctest.Wait()
+				test(t, c)
+			})
 		})
 	}
 }
