@@ -49,6 +49,7 @@ type client struct {
 	unanswered int // The memory of the requests that take has passed on to a batch.
 
 	batch   batch
+	runSize int       // The bytes of arguments at which its next run ends: see planRun.
 	pending *pipeline // The steps for a kv.Transactor that are not begun yet.
 	byKey   bool      // After PAXON.ORDER KEY: commands keep their order at each key, and not between keys.
 	// overdue is set when a command had no answer in time. Commands that arrived after it are not begun,

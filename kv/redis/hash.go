@@ -123,12 +123,7 @@ func (c *call) hsetNX() error {
 
 func (c *call) hdel() error {
 	return c.changeHash(func(h *hash) (bool, any) {
-		n := int64(0)
-		for _, name := range c.args[1:] {
-			if h.remove(name) {
-				n++
-			}
-		}
+		n := count(c.args[1:], h.remove)
 		return n > 0, n
 	}, c.number)
 }

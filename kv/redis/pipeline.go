@@ -201,7 +201,9 @@ func (c *client) carryOut() error {
 		return err
 	}
 	c.assistExpiry(ctx)
-	if b.waited+time.Since(now) > patience { // These answers must not also wait with the next command.
+	took := time.Since(now)
+	c.planRun(took)
+	if b.waited+took > patience { // These answers must not also wait with the next command.
 		return c.flush()
 	}
 	return nil

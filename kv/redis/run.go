@@ -28,6 +28,8 @@ const (
 	// runAttempts is how often the engine may try a long run. Its function is slower than those of other
 	// processes, so it might lose each conflict for a key.
 	runAttempts = 6
+	// firstRun is how many bytes of arguments a run may always have, and runGrowth limits planRun.
+	firstRun, runGrowth = 128 << 10, 4
 )
 
 // errApart refuses a run. No client gets it.
@@ -83,10 +85,17 @@ func (b *batch) hasRoomInRun(next *call) bool {
 	if weight < runFrom {
 		most = min(most, lightRun*l.Pipeline)
 	}
-	if next.refusals > 0 && b.commands >= l.Pipeline {
+	if b.size >= max(next.runSize, firstRun) || next.refusals > 0 && b.commands >= l.Pipeline {
 		return false
 	}
 	return b.arguments+next.arguments() <= most && weight+b.size+next.size <= l.runBytes()
+}
+
+// planRun sets the size of the next run from the time that the batch has taken. All commands of a run share
+// one time-out, however slow the links are. So it aims at a quarter of that.
+func (c *client) planRun(took time.Duration) {
+	aim := c.server.config.Timeout / 4
+	c.runSize = int(float64(c.batch.size) * min(aim.Seconds()/took.Seconds(), runGrowth))
 }
 
 // inRun reports whether a command of the batch is carried out by a run.

@@ -24,6 +24,7 @@ type tally struct {
 	lost   bool // Changes take effect, but time out.
 	rival  bool // A function that adds more than 20 KB loses each conflict, until there are 100 losses.
 	losses int
+	link   time.Duration // How long each byte takes that a change adds.
 }
 
 // counted applies a function, and counts the items that it makes. Too many are not stored.
@@ -41,6 +42,9 @@ func (t *tally) counted(items []kv.Item, f func([]kv.Item) ([]kv.Item, any)) ([]
 	}
 	if t.limit > 0 && size > t.limit {
 		return nil, &kv.TooLargeError{Size: size, Limit: t.limit}
+	}
+	if t.link > 0 {
+		synctest.Sleep(time.Duration(size-len(items[0].Value)) * t.link)
 	}
 	t.bytes += size
 	return next, result
@@ -86,7 +90,7 @@ func (e talliedAll) BeginAll(ctx context.Context, steps []kv.Step) (end func() (
 		o.Items, o.Result, o.Err = kv.Only(e.Transactor.BeginAll(ctx, []kv.Step{step})())
 		if large, is := o.Result.(*kv.TooLargeError); is {
 			o.Err = large
-		} else if e.lost {
+		} else if e.lost || ctx.Err() != nil {
 			o.Err = context.DeadlineExceeded
 		}
 	}
@@ -144,6 +148,18 @@ func TestAPipelineCopiesItsValuesOnlyAFewTimes(t *testing.T) {
 			})
 		}
 	}
+}
+
+// The link carries 1 MB a second, so all commands as one run would exceed their time-out.
+func TestARunIsAsLongAsTheLinkAllows(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, work := talliedServer(t, true, Limits{})
+		work.link = time.Microsecond
+		const n = 5000
+		answers := s.askAll(rounds(n, "HSET h # "+strings.Repeat("v", 1000)))
+		assert.Equal(t, n, strings.Count(answers, ":1\r\n"))
+		assert.Less(t, work.bytes, 8*s.config.Expiry.Bytes("h"), "short runs would copy it 20 times")
+	})
 }
 
 // The limits are near, so that commands fail and runs are refused: for the length of a value, for their

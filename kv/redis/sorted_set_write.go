@@ -63,13 +63,7 @@ func (c *call) addMembers(incr bool) error {
 		if o.incr {
 			return c.double(all[0].score)
 		}
-		n := int64(0)
-		for _, r := range all {
-			if r.kind == put && (o.ch || !r.was) {
-				n++
-			}
-		}
-		return c.integer(n)
+		return c.integer(count(all, func(r rescored) bool { return r.kind == put && (o.ch || !r.was) }))
 	})
 }
 
@@ -82,13 +76,7 @@ func (c *call) zrem() error {
 			return keep, 0, nil
 		}
 	}, func(all []rescored) error {
-		n := int64(0)
-		for _, r := range all {
-			if r.kind == remove {
-				n++
-			}
-		}
-		return c.integer(n)
+		return c.integer(count(all, func(r rescored) bool { return r.kind == remove }))
 	})
 }
 
