@@ -4,16 +4,15 @@ import (
 	"container/list"
 	"errors"
 	"fmt"
-	"hash/fnv"
 	"io"
 	"io/fs"
 	"maps"
 	"math/big"
 	"net"
 	"net/netip"
-	"reflect"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -138,20 +137,15 @@ func TestAnImageKeepsTheTextOfAnError(t *testing.T) {
 func endsWithItsEncoding[V any](t *testing.T, values ...V) {
 	t.Helper()
 	for _, v := range values {
-		image, plain := fnv.New64(), fnv.New64()
-		e := msgpack.NewEncoder(plain)
+		var image, plain strings.Builder
+		e := msgpack.NewEncoder(&plain)
 		e.UseCompactInts(true)
-		require.NoError(t, errors.Join(e.EncodeMulti(0, 1, 1, "k", v), imageOf(v)(image)))
-		assert.Equal(t, plain.Sum64(), image.Sum64(), v)
-		if kind := reflect.TypeFor[V]().Kind(); kind != reflect.Slice && kind != reflect.Array {
-			image.Reset() // Only bytes get an outline, which a digest behind a buffer has too.
-			_, _ = written(t, imageOf(v)).WriteTo(image)
-			assert.Equal(t, plain.Sum64(), image.Sum64(), v)
-		}
+		require.NoError(t, errors.Join(e.EncodeMulti(0, 1, 1, "k", v), imageOf(v)(&image)))
+		assert.Equal(t, plain.String(), image.String())
 	}
 }
 
-// Replicas of two releases compare these bytes.
+// Replicas of two releases compare the bytes of their images.
 func TestAPlainValueHasTheBytesOfTheLibrary(t *testing.T) {
 	endsWithItsEncoding(t, time.Time{}, time.Unix(5, 0), time.Unix(5, 1))
 	endsWithItsEncoding(t, nil, []byte{}, []byte{1})

@@ -133,8 +133,7 @@ func TestOnlyAPointerToAnEmptyValueHasNewBytes(t *testing.T) {
 	restored := map[string]links{}
 	require.NoError(t, machine.RestoreMap(restored, strings.NewReader(image)))
 	assert.Equal(t, map[string]links{"k": {}}, restored)
-	entry := strings.TrimPrefix(image, "\x00\x01")
-	assert.Contains(t, written(t, imageOf(links{})).String(), entry)
-	assert.Contains(t, written(t, imageOf(links{Set: &url.URL{}})).String(),
-		strings.Replace(entry, "\xc0", "\xc4\x00", 1))
+	assert.Equal(t, image, written(t, imageOf(links{})).String())
+	assert.Equal(t, strings.Replace(image, "\xc0", "\xc4\x00", 1),
+		written(t, imageOf(links{Set: &url.URL{}})).String())
 }

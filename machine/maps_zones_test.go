@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -84,8 +85,7 @@ func TestAZoneFollowsItsFieldIntoTheNextBuild(t *testing.T) {
 	require.Equal(t, inPlusTwo().String(), back.Deadline.String())
 }
 
-// The plain image is as commit 6e84e804 writes it, and that build hashes the same bytes. Commit c6768a04
-// has written the carriers.
+// The plain image is as commit 6e84e804 writes it, and that build hashes the same bytes.
 func TestTheZonesOfAMapHaveFormat1(t *testing.T) {
 	const entry = "\xa1k\x91\xd6\xff\x00\x00\x00\x05"
 	const plain = "\x00\x01\x01" + entry
@@ -94,7 +94,7 @@ func TestTheZonesOfAMapHaveFormat1(t *testing.T) {
 	carried := "\x00\xcc\x01\x03" + carrier + length + zones[:4] + carrier + zones[4:] + entry
 	const trailed = "\x00\xcd\x00\x01\x01" + entry + length + zones
 	times := []time.Time{inPlusTwo()}
-	require.Equal(t, trailed, written(t, imageOf(times)).String())
+	require.Equal(t, carried, written(t, imageOf(times)).String())
 	require.Equal(t, plain, written(t, imageOf([]time.Time{inPlusTwo().UTC()})).String())
 
 	digest, released := fnv.New64(), fnv.New64()
@@ -115,18 +115,56 @@ func TestTheZonesOfAMapHaveFormat1(t *testing.T) {
 	require.ErrorContains(t, restore(strings.Replace(trailed, "\x10\x01\x00", "\x10\x01\x01", 1)), "skip 1")
 }
 
-// Commit c6768a04 has written this image. Each carrier is a map whose key is a piece of the zones.
-func TestZonesInTheKeysOfCarriersOpen(t *testing.T) {
-	const key = "\xd6\xff\x00\x00\x00\x05"
-	const zones = "\x00\x00\x00\x00\x00\x00\x00\x16\x01\x00\x93\xa0\xc0\x91\x93\xa7k" + key +
-		"\x93\xa0\xc3\xcd\x1c\x20\xc0\x00\x00\x00\x00\x00\x00"
-	image := "\x00\xcc\x01\x04"
-	for i := range 3 {
-		image += "\xa1k\x81\xc7\x0c\xff" + zones[12*i:][:12] + "\xc2"
+// readsWithoutZones reads an image as commit 6e84e804 does. That must take all bytes, and give each value.
+func readsWithoutZones[V any](t *testing.T, value func(at time.Time) V) {
+	t.Helper()
+	m := map[int]V{}
+	for i := range 50 {
+		m[i] = value(time.Unix(int64(i), 0).In(time.FixedZone("", i/2%3*3600)))
 	}
-	m := map[string]map[time.Time]bool{}
-	require.NoError(t, machine.RestoreMap(m, strings.NewReader(image+"\xa1k\x81"+key+"\xc3")))
-	assert.Equal(t, map[string]map[time.Time]bool{"k": {inPlusTwo(): true}}, m)
+	image := written(t, machine.MapImage(m))
+	restored := map[int]V{}
+	require.NoError(t, machine.RestoreMap(restored, bytes.NewReader(image.Bytes())))
+	expected, err := json.Marshal(m)
+	require.NoError(t, err)
+	back, err := json.Marshal(restored)
+	require.NoError(t, err)
+	assert.Equal(t, string(expected), string(back))
+
+	d := msgpack.NewDecoder(image)
+	var zero, format, entries int
+	require.NoError(t, d.DecodeMulti(&zero, &format, &entries))
+	require.Equal(t, []int{0, 1}, []int{zero, format})
+	clear(restored)
+	for range entries {
+		var key int
+		var value V
+		require.NoError(t, d.DecodeMulti(&key, &value))
+		restored[key] = value
+	}
+	assert.Zero(t, image.Len(), "the unread bytes of %v", reflect.TypeFor[V]())
+	digest, released := fnv.New64(), fnv.New64()
+	require.NoError(t, machine.MapImage(m)(digest))
+	require.NoError(t, machine.MapImage(restored)(released))
+	assert.Equal(t, digest.Sum64(), released.Sum64())
+}
+
+func TestABuildWithoutZonesReadsAWholeImage(t *testing.T) {
+	type order struct{ Due time.Time }
+	type row struct {
+		_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads its tag.
+		Due      time.Time
+	}
+	readsWithoutZones(t, func(at time.Time) order { return order{at} })
+	readsWithoutZones(t, func(at time.Time) []*order { return []*order{{at}} })
+	readsWithoutZones(t, func(at time.Time) row { return row{Due: at} })
+	readsWithoutZones(t, func(at time.Time) struct{ B booking } { return struct{ B booking }{booking{&at}} })
+	readsWithoutZones(t, func(at time.Time) time.Time { return at })
+	readsWithoutZones(t, func(at time.Time) *time.Time { return &at })
+	readsWithoutZones(t, func(at time.Time) any { return at })
+	readsWithoutZones(t, func(at time.Time) [2]time.Time { return [2]time.Time{at, at} })
+	readsWithoutZones(t, func(at time.Time) map[string]order { return map[string]order{"a": {at}} })
+	readsWithoutZones(t, func(at time.Time) map[time.Time]bool { return map[time.Time]bool{at: true} })
 }
 
 func TestRestoreMapTakesNoByteBeyondItsImage(t *testing.T) {

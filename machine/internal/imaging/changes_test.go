@@ -17,7 +17,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/machine/internal/imaging"
 )
@@ -209,18 +208,34 @@ func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	blocksTheWayBack(t, in[map[string]int]{map[string]int{"a": 0, "b": 1}})
 	blocksTheWayBack(t, slog.LevelWarn)
 	blocksTheWayBack(t, netip.MustParsePrefix("10.0.0.0/8"))
-	blocksTheWayBack(t, [1]int{1})
 	blocksTheWayBack(t, celsius(1))
 	blocksTheWayBack(t, phase(1))
-	blocksTheWayBack(t, new(0))
-	blocksTheWayBack(t, &limits{})
-	blocksTheWayBack[any](t, false)
-	blocksTheWayBack(t, []bool{false, false})
-	blocksTheWayBack(t, []byte{0})
-	blocksTheWayBack(t, map[string]int{"a": 0})
+	blocksTheWayBack(t, in[phase]{1})
 	_, err := changed[struct{ Name, Renamed any }](t, added[map[string]int]{"a", map[string]int{"ann": 0}})
 	assert.ErrorContains(t, err, "which this build lacks", "a renamed map keeps its keys")
 	opensAs(t, added[in[map[int]int]]{"a", in[map[int]int]{map[int]int{}}}, named{"a"})
+}
+
+func TestAZeroThatLooksLikeAValueIsListed(t *testing.T) {
+	const list = "\x00\x00\x00\x00\x00\x00\x00\x17" +
+		"\x01\x00\x93\xa0\xc0\x91\x93\xa1-\xc0\x91\x93\xa8V\xc4\x05unset\xc0\xc0"
+	const image = "\x00\xcc\x01\x02\x01\x81\xa0\xc7\x1f\xff" + list + "\x01\x81\xa1V\xc4\x05unset"
+	assert.Equal(t, image, written(t, imaging.OfMap(map[int]in[phase]{1: {}})).String())
+	assert.NoError(t, imaging.RestoreMap(map[int]named{}, bytes.NewBufferString(image)))
+}
+
+func TestAFieldWithTwoFormsOfZeroHasAValue(t *testing.T) {
+	refuses := func(_ any, err error) {
+		t.Helper()
+		assert.ErrorContains(t, err, "values of imaging_test.named.Added, which this build lacks")
+	}
+	type counts = map[string]int
+	refuses(changed[named](t, added[*int]{}, added[*int]{"a", new(0)}))
+	refuses(changed[named](t, added[*limits]{"a", &limits{}}, added[*limits]{}))
+	refuses(changed[named](t, added[counts]{"a", counts{"ann": 0}}, added[counts]{"a", counts{"bob": 0}}))
+	refuses(changed[named](t, added[[]bool]{}, added[[]bool]{"a", []bool{false, false}}))
+	_, err := changed[named](t, added[in[[]int]]{}, added[in[[]int]]{"a", in[[]int]{[]int{}}})
+	assert.NoError(t, err)
 }
 
 func TestAFieldWithEmptyMapsOrLocksHoldsNothing(t *testing.T) {
@@ -245,38 +260,16 @@ func TestAFieldWithEmptyMapsOrLocksHoldsNothing(t *testing.T) {
 func TestFieldsOfOneNameHaveTheirOwnContents(t *testing.T) {
 	type both struct {
 		Unused added[slog.Level]
-		Used   added[*int]
+		Used   added[phase]
 	}
 	type back[Unused, Used any] struct {
 		Unused Unused
 		Used   Used
 	}
-	stored := both{Used: added[*int]{"a", new(0)}}
-	opensAs(t, stored, back[named, added[*int]]{Used: stored.Used})
+	stored := both{Used: added[phase]{"a", 1}}
+	opensAs(t, stored, back[named, added[phase]]{Used: stored.Used})
 	_, err := readAs[back[added[slog.Level], named]](t, stored)
 	assert.ErrorContains(t, err, "named.Added, which this build lacks")
-}
-
-// Commit c6768a04 writes a map of one such value as the library does, without an outline.
-func TestAnImageWithoutAnOutlineIsJudgedByItsBytes(t *testing.T) {
-	restore := func(v any) error {
-		var image bytes.Buffer
-		require.NoError(t, msgpack.NewEncoder(&image).EncodeMulti(0, 1, 1, 1, added[any]{"a", v}))
-		return imaging.RestoreMap(map[int]named{}, &image)
-	}
-	for _, zero := range []any{nil, 0, "", limits{}, [2]int{}, time.Time{}, new(big.Int), uuid.UUID{}} {
-		assert.NoError(t, restore(zero), "%#v", zero)
-	}
-	for _, v := range []any{1, "0", limits{Old: 1}, []int{0}, big.NewInt(10), map[string]struct{}{"a": {}}} {
-		assert.ErrorContains(t, restore(v), "named.Added, which this build lacks", "%#v", v)
-	}
-}
-
-// A Byzantine variant compares the bytes of a replica that has restored a state with those of the others.
-func TestEqualValuesHaveEqualOutlines(t *testing.T) {
-	var spent added[big.Int]
-	spent.Added.Sub(spent.Added.SetInt64(1), big.NewInt(1))
-	assert.Equal(t, written(t, imaging.OfStruct(&added[big.Int]{})), written(t, imaging.OfStruct(&spent)))
 }
 
 // A generator or another module may remove a field from a struct that the program cannot change.
@@ -318,31 +311,20 @@ func TestAnAddedEmbeddedPointerHasTheValueOfANewMachine(t *testing.T) {
 	assert.Equal(t, grown{V: 7}, g, "the writer had the pointer, and it was nil")
 }
 
-// Addr stands for netip.Addr in another package.
-type Addr struct{ netip.Addr }
-
-func TestBytesKeepTheirMeaningOrAreRefused(t *testing.T) {
-	refuses := func(says string) func(any, error) {
-		return func(_ any, err error) {
-			t.Helper()
-			assert.ErrorContains(t, err, says)
-		}
+// No restore can refuse one of these images, because it must open the other.
+func TestSomeTypesHaveTheSameImage(t *testing.T) {
+	same := func(a, b any) {
+		t.Helper()
+		assert.Equal(t, written(t, imaging.OfStruct(a)), written(t, imaging.OfStruct(b)))
 	}
-	ip, host := net.ParseIP("::12"), netip.MustParseAddr("58.58.49.50") // These have the same bytes.
-	refuses("].V is stored as text, which a netip.Addr may")(readAs[in[netip.Addr]](t, in[net.IP]{ip}))
-	refuses("is stored as the type Addr, which a net.IP may")(readAs[in[net.IP]](t, in[netip.Addr]{host}))
-	refuses("as the type AddrPort")(changed[string](t, netip.AddrPort{}))
-	refuses("as the type Prefix")(changed[[]*netip.Addr](t, []netip.Prefix{netip.MustParsePrefix("::/0")}))
-	refuses("as the type Addr")(changed[map[string]int](t, map[netip.Addr]int{host: 1}))
-	refuses("as the type Addr")(changed[any](t, host))
-	refuses("as text")(changed[[]byte](t, ip))
-	refuses("as bytes")(changed[netip.AddrPort](t, []byte("ab")))
-	refuses("as text")(readAs[in[map[int]netip.Addr]](t, in[map[int]net.IP]{map[int]net.IP{1: ip}}))
+	same(&in[net.IP]{net.ParseIP("::12")}, &in[netip.Addr]{netip.MustParseAddr("58.58.49.50")})
+	same(&in[*big.Int]{big.NewInt(123456)}, &in[netip.AddrPort]{netip.MustParseAddrPort("49.50.51.52:13877")})
+}
 
-	opensAs(t, in[net.IP]{ip}, in[string]{"::12"})
-	opensAs(t, in[[]byte]{[]byte("a")}, in[string]{"a"})
-	opensAs(t, in[netip.Addr]{host}, in[*Addr]{&Addr{host}})
-	opensAs(t, in[[]net.IP]{}, in[[]netip.Addr]{})
+func TestATypeWithItsOwnEncodingMayBeRenamed(t *testing.T) {
+	type renamed struct{ netip.Addr }
+	host := netip.MustParseAddr("10.0.0.1")
+	opensAs(t, in[netip.Addr]{host}, in[renamed]{renamed{host}})
 }
 
 func TestAStringBecomesItsOwnValueOrIsRefused(t *testing.T) {

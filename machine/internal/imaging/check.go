@@ -11,7 +11,7 @@ import (
 // know of them. It runs while commands go on, and changes no value. The copy has no cycles.
 type checker struct {
 	planner
-	contents map[reflect.Type][]content // For each struct, those of its stored fields.
+	uses     []*use
 	suspects []suspect
 	doubts   bool // Only decoding a whole value shows whether it can be read.
 	compares bool // Only a comparison with the decoded value shows whether all has come back.
@@ -20,7 +20,7 @@ type checker struct {
 
 // newChecker goes on from what a copier has found.
 func newChecker(after *copier) *checker {
-	c := &checker{contents: map[reflect.Type][]content{}}
+	c := &checker{}
 	c.planner = newPlanner(c.planOf)
 	c.changed, c.err = after.changed, after.err
 	return c
@@ -130,10 +130,15 @@ func (c *checker) ofStruct(at site) plan {
 		// An embedded pointer stays nil unless the image has one of its fields.
 		c.compares = c.compares || mayFlatten(f) && f.Type.Kind() == reflect.Pointer
 	}
-	return c.ofFields(at.Type, c.ofField, c.ofContents(at.Type))
+	return c.ofFields(at.Type, func(field site, f reflect.StructField) plan {
+		if f.IsExported() {
+			return c.noteUse(at.Type, f, c.plan(field))
+		}
+		return c.ofUnexported(field, f)
+	})
 }
 
-func (c *checker) ofField(at site, f reflect.StructField) plan {
+func (c *checker) ofUnexported(at site, f reflect.StructField) plan {
 	if d := c.plan(at); isSettable(f) {
 		return d
 	}

@@ -126,10 +126,22 @@ func (d *drawer) editedStruct(t reflect.Type, how edit) reflect.Type {
 	case how == points:
 		f.Type = reflect.PointerTo(f.Type)
 	default:
-		f.Type = d.typeOfOne(0, int8(0), uint8(0), float32(0), false, "", time.Time{}, netip.Addr{},
-			netip.AddrPort{}, []int{}, map[string]int{}, point{})
+		f.Type = d.retyped(f.Type)
 	}
 	return reflect.StructOf(fields)
+}
+
+// retyped avoids the types that read the bytes of the given one as a value of their own. Bytes name no type,
+// as TestSomeTypesHaveTheSameImage shows.
+func (d *drawer) retyped(from reflect.Type) reflect.Type {
+	to := d.typeOfOne(0, int8(0), uint8(0), float32(0), false, "", time.Time{}, netip.Addr{},
+		netip.AddrPort{}, []int{}, map[string]int{}, point{})
+	switch fmt.Sprint(from, " to ", to) {
+	case "netip.Addr to string", "[]uint8 to netip.AddrPort", "*big.Int to netip.AddrPort":
+		return d.retyped(from)
+	default:
+		return to
+	}
 }
 
 func hasDrawnStruct(t reflect.Type) bool {

@@ -15,6 +15,7 @@ import (
 	"net/netip"
 	"net/url"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 	"uuid"
@@ -126,13 +127,9 @@ func TestAnAmendmentKeepsItsMomentAndItsType(t *testing.T) {
 }
 
 // Commit c6768a04 writes and hashes these entries.
-func TestAmendmentsAndOutlinesStayOutsideTheDigest(t *testing.T) {
+func TestAmendmentsStayOutsideTheDigest(t *testing.T) {
 	const head, address = "\x00\x01\x01", "\x01\xc4\x0810.1.0.0"
-	const amendment = "\x93\xa3==\x04\xc0\xc0"
-	const blank = "\x94\xa0\x00\x00\xc0"
-	const outline = "\x93\xba+\x94" + blank + "\x94\xa0\x02\x03\xc0" + blank +
-		"\x94\xa4text\x00\x00\xc0\xc0\xc0"
-	const notes = "\x00\x00\x00\x00\x00\x00\x00\x2b\x01\x00\x93\xa0\xc0\x92" + amendment + outline
+	const zones = "\x00\x00\x00\x00\x00\x00\x00\x0d\x01\x00\x93\xa0\xc0\x91\x93\xa3==\x04\xc0\xc0"
 	hashes := func(image func(io.Writer) error, entry string) {
 		released := fnv.New64()
 		_, _ = io.WriteString(released, head+entry)
@@ -142,12 +139,12 @@ func TestAmendmentsAndOutlinesStayOutsideTheDigest(t *testing.T) {
 	short := imaging.OfMap(map[int]net.IP{1: {10, 1, 0, 0}})
 	hashes(short, address)
 	hashes(imaging.OfMap(map[int]*big.Float{1: balance()}), "\x01\xc4\x191.4285714285714285475e+23")
-	assert.Equal(t, "\x00\xcd\x00\x01\x01"+address+notes, written(t, short).String())
+	assert.Equal(t, "\x00\xcd\x00\x01\x01"+address+zones, written(t, short).String())
 	long := imaging.OfMap(map[int]net.IP{1: net.IPv4(10, 1, 0, 0)})
-	assert.NotContains(t, written(t, long).String(), "==")
+	assert.Equal(t, head+address, written(t, long).String())
 	numbers := written(t, imaging.OfMap(map[int]struct {
 		Rat big.Rat
 		Int big.Int
 	}{1: {}, 2: {*big.NewRat(2, 1), *big.NewInt(2)}}))
-	assert.NotContains(t, numbers.String(), "==", "exact texts need no amendments")
+	assert.True(t, strings.HasPrefix(numbers.String(), "\x00\x01\x02"), "exact texts need no amendments")
 }

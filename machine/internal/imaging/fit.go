@@ -8,8 +8,6 @@ import (
 	"math/bits"
 	"reflect"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
@@ -30,9 +28,9 @@ type fit struct {
 	within  string                  // The field that second reads.
 	last    string                  // The last field that second has begun.
 	name    []byte                  // The last name of a field.
-	unused  []string                // The optional fields that the writer had, and never used.
-	filled  map[storedField]content // What the names without a field hold in the present map.
-	lost    []storedField           // Those that had values in the earlier maps.
+	unused  []string                // The items of the writer's lists of unused fields.
+	samples map[storedField]*sample // What the names without a field hold.
+	lost    []storedField           // The tables without a field.
 	cut     error                   // The first value that does not fit.
 	trusted bool                    // The writer had the present types, so no entry needs a second look.
 	unknown bool                    // A second look has failed, so it may have misread a name.
@@ -41,7 +39,7 @@ type fit struct {
 func newFit(r source) *fit {
 	f := &fit{source: r, in: recorder{source: r}, direct: msgpack.NewDecoder(r)}
 	f.types = map[reflect.Type]*storedType{}
-	f.filled = map[storedField]content{}
+	f.samples = map[storedField]*sample{}
 	f.first = msgpack.NewDecoder(&f.in)
 	f.second = msgpack.NewDecoder(&f.unread)
 	return f
@@ -262,98 +260,4 @@ func (f *fit) field(name string, s *storedType) error {
 	err := f.value(s)
 	f.within = outer
 	return err
-}
-
-// A stored value that no field takes would be lost: its field is renamed, or a later build has added it. So a
-// restore refuses it, unless that field held nothing or its struct has given up the name on purpose. The
-// writer's outline tells which fields held something. It has none where their bytes show that.
-
-// storedField is a name that an image has in a struct.
-type storedField struct {
-	of   reflect.Type
-	name string
-}
-
-// fieldless reads a stored value that no field takes.
-func (f *fit) fieldless(at storedField) error {
-	if f.filled[at] == something {
-		return f.second.Skip()
-	}
-	raw, err := f.second.DecodeRaw()
-	if !looksEmpty(raw) {
-		f.filled[at] = something
-	} else if code := raw[0]; len(raw) > 1 && (code < msgpcode.FixedStrLow || code >= msgpcode.Array16) {
-		f.filled[at] = onlyZeros // It is a list or a map with elements.
-	}
-	return err
-}
-
-// looksEmpty reports whether the bytes of a value have only zeros.
-func looksEmpty(raw []byte) bool {
-	var value any
-	return succeeds(func() bool { return msgpack.Unmarshal(raw, &value) == nil }) && hasOnlyZeros(value)
-}
-
-// hasOnlyZeros also serves the images of releases without outlines. There a list may be an array, a map may
-// be a struct, and a number may write itself as text.
-func hasOnlyZeros(value any) bool {
-	switch v := value.(type) {
-	case time.Time:
-		return v.IsZero()
-	case []byte:
-		return len(bytes.Trim(v, "\x00")) == 0 || len(bytes.Trim(v, "0-")) == 0
-	case []any:
-		return len(v) != 1 && !slices.ContainsFunc(v, func(e any) bool { return !hasOnlyZeros(e) })
-	case map[string]any:
-		for _, field := range v {
-			if inner, isMap := field.(map[string]any); isMap && len(inner) == 0 || !hasOnlyZeros(field) {
-				return false // An empty map may be a member of a set.
-			}
-		}
-		return true
-	default:
-		return v == nil || reflect.ValueOf(v).IsZero()
-	}
-}
-
-// endTable keeps the names with values that a map has lost, once its outline has been read. Without an
-// outline, a list or a map of zeros counts too if its struct has a new field, which may be its new name.
-func (f *fit) endTable(name string) error {
-	for at, filled := range f.filled {
-		isNew := func(field slot) bool { return f.lacks(f.typeOf(at.of), field) }
-		if !f.unknown && (filled == something || slices.ContainsFunc(layoutOf(at.of).stored, isNew)) {
-			f.lost = append(f.lost, at)
-		}
-	}
-	clear(f.filled)
-	if f.cut != nil {
-		return fmt.Errorf("machine: the snapshot of a %s: %w", name, f.cut)
-	}
-	return nil
-}
-
-// checkNames refuses an image with lost values. Any struct may give up the field of another by its full name,
-// because a program cannot change the structs of other modules.
-func (f *fit) checkNames(of reflect.Type) error {
-	var lost, names []string
-	for _, at := range f.lost {
-		full := at.of.String() + "." + at.name
-		declares := func(t reflect.Type) bool {
-			givenUp := layoutOf(t).givenUp
-			return slices.Contains(givenUp, full) || t == at.of && slices.Contains(givenUp, at.name)
-		}
-		// The encoder of a struct may write more than its fields.
-		if !reaches(of, declares) && !encodesItself(at.of) {
-			lost, names = append(lost, full), append(names, at.name)
-		}
-	}
-	if lost == nil {
-		return nil
-	}
-	slices.Sort(lost)
-	return fmt.Errorf("machine: the snapshot of a %v has values of %s, which this build lacks: if a later "+
-		"build has written it, start that build; give a renamed field its stored name by a tag such as "+
-		"`msgpack:%[3]q`; to drop stored values, give their struct a field such as _ struct{} "+
-		"`msgpack:%[3]q`: see \"Change the type of a value\" in docs/machines.md",
-		of, strings.Join(slices.Compact(lost), ", "), slices.Min(names))
 }

@@ -57,10 +57,10 @@ func TestATypeWithMarshalTextAloneIsStoredByItsKind(t *testing.T) {
 	comesBackEverywhere(t, login{"s3cret", "ann"})
 }
 
-// Commit 563d37ee has written these entries, and hashes the same bytes.
+// Commit 563d37ee has written these images, and hashes the same bytes.
 func TestOneWayMethodsKeepTheirDigests(t *testing.T) {
 	const head = "\x00\x01\x01\x01"
-	assert.Contains(t, written(t, imaging.OfMap(map[int]faithful{1: "a"})).String(), "\x01\x01\xc4\x01a")
+	assert.Equal(t, head+"\xc4\x01a", written(t, imaging.OfMap(map[int]faithful{1: "a"})).String())
 	released := fnv.New64()
 	_, _ = io.WriteString(released, head+"\xc4\x0a[redacted]")
 	assert.Equal(t, released.Sum64(), digestOf(t, imaging.OfMap(map[int]Secret{1: "s3cret"})))
@@ -137,7 +137,7 @@ func TestARenameToOmitemptyIsRefused(t *testing.T) {
 	require.ErrorContains(t, err, "values of imaging_test.noted.Mail, which this build lacks")
 }
 
-// Commit c6768a04 has written this list in a carrier. Commit 563d37ee knows no list, and hashes the same.
+// Commit c6768a04 has written this image. Commit 563d37ee hashes the same bytes, although it knows no list.
 func TestUnusedFieldsAreListedOutsideTheDigest(t *testing.T) {
 	type optional struct {
 		A, B int `msgpack:",omitempty"`
@@ -145,10 +145,7 @@ func TestUnusedFieldsAreListedOutsideTheDigest(t *testing.T) {
 	const entry = "\x01\x81\xa1A\x01"
 	const list = "\x00\x00\x00\x00\x00\x00\x00\x10\x01\x00\x93\xa0\xc0\x91\x93\xa1-\xc0\x91\x93\xa1B\xc0\xc0"
 	image := imaging.OfMap(map[int]optional{1: {A: 1}})
-	assert.Equal(t, "\x00\xcd\x00\x01\x01"+entry+list, written(t, image).String())
-	back, carried := map[int]optional{}, "\x00\xcc\x01\x02\x01\x81\xa0\xc7\x18\xff"+list+entry
-	require.NoError(t, imaging.RestoreMap(back, strings.NewReader(carried)))
-	assert.Equal(t, map[int]optional{1: {A: 1}}, back)
+	assert.Equal(t, "\x00\xcc\x01\x02\x01\x81\xa0\xc7\x18\xff"+list+entry, written(t, image).String())
 	released := fnv.New64()
 	_, _ = io.WriteString(released, "\x00\x01\x01"+entry)
 	assert.Equal(t, released.Sum64(), digestOf(t, image))

@@ -29,6 +29,7 @@ func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
 	}
 	shared := &sharing{}
 	t := newTable(of, fmt.Sprintf("a value of %v", of), shared)
+	t.carries = true
 	if t.copier.plan(t.at) == nil {
 		t.unlisted = reflect.ValueOf(maps.Clone(m)) // That is quicker than a list.
 	} else {

@@ -9,23 +9,17 @@ import (
 	"reflect"
 
 	"github.com/vmihailenco/msgpack/v5"
-	"github.com/vmihailenco/msgpack/v5/msgpcode"
 )
 
 // The notes of a map tell a restore what the entries do not: the zones of times (zones.go), exact forms
-// (exact.go), and what the writer knew of its fields (outline.go). A digest leaves them out. Most maps need
-// none. They follow the entries as a trailer:
+// (exact.go), and the unused fields (unused.go). A digest leaves them out. Most maps need none. They follow
+// the entries as a trailer, unless carriers take them (carrier.go):
 //
 //	their length, notesFormat, then for each entry with a note: how many entries without one precede it since
 //	the last such entry, and its note, or nil if that is the same as the last one
-//
-// Earlier releases have also put these bytes into extra entries, the carriers, which come first. The first
-// extension of MessagePack within the value of a carrier is a piece of the notes.
 const (
 	notesFormat = 1
 	lengthBytes = 8
-	listOfOne   = 0x91
-	mapOfOne    = 0x81
 )
 
 // note is about a part of a value, or about parts within it. Pointers and interfaces are no parts of their
@@ -47,7 +41,7 @@ func (n *note) add(step string, part note) {
 	}
 }
 
-// encodeNotes returns the trailer, or nil if there is nothing to tell.
+// encodeNotes returns the notes with their length, or nil if there is nothing to tell.
 func (t *table) encodeNotes() ([]byte, error) {
 	times := newZones()
 	times.changed = t.checker.changed
@@ -63,7 +57,7 @@ func (t *table) encodeNotes() ([]byte, error) {
 				found = times.find(t.values.Index(row), false)
 			}
 			if i == 0 {
-				t.checker.describe(t.of, &found)
+				found.add(toUnused, t.checker.unused())
 			}
 			if found.isEmpty() {
 				continue
@@ -119,7 +113,7 @@ func (f *fit) restoreNotes(m, keys reflect.Value, notes []byte) error {
 			last = *changed
 		}
 		if next += gap; next == 0 {
-			times.err = f.readDescription(m.Type(), last)
+			f.unused = append(f.unused, unusedIn(last)...)
 		}
 		if value := m.MapIndex(keys.Index(next)); value.IsValid() { // No lookup finds NaN.
 			m.SetMapIndex(keys.Index(next), times.with(value, last))
@@ -137,47 +131,4 @@ func readTrailer(r io.Reader) ([]byte, error) {
 	var notes bytes.Buffer
 	_, err := io.CopyN(&notes, r, n)
 	return notes.Bytes(), err
-}
-
-// readCarriers returns the notes, and how many real entries follow.
-func readCarriers(r source, key reflect.Type, entries int) (notes []byte, left int, err error) {
-	d := msgpack.NewDecoder(r)
-	for left = entries - 1; left >= 0; left-- {
-		var value msgpack.RawMessage
-		if err := cmp.Or(decodeInto(d, reflect.New(key).Interface()), d.Decode(&value)); err != nil {
-			return nil, 0, err
-		}
-		piece, err := pieceOf(value)
-		if notes = append(notes, piece...); err != nil || len(notes) < lengthBytes {
-			return nil, 0, cmp.Or(err, io.ErrUnexpectedEOF)
-		}
-		if n := binary.BigEndian.Uint64(notes); n <= uint64(len(notes)-lengthBytes) {
-			return notes[lengthBytes:][:n], left, nil
-		}
-	}
-	return nil, 0, io.ErrUnexpectedEOF
-}
-
-func pieceOf(value []byte) ([]byte, error) {
-	unread := bytes.NewReader(value)
-	d := msgpack.NewDecoder(unread)
-	for {
-		code, err := d.PeekCode()
-		switch {
-		case err != nil:
-		case msgpcode.IsExt(code):
-			_, n, err := d.DecodeExtHeader()
-			if err != nil {
-				return nil, err
-			}
-			return io.ReadAll(io.LimitReader(unread, int64(n)))
-		case code == listOfOne, code == mapOfOne:
-			_, err = unread.ReadByte()
-		default:
-			err = d.Skip()
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
 }

@@ -72,15 +72,15 @@ func (p *planner) ofElements(at site) plan {
 	}
 }
 
-// ofFields runs a plan on each written field of a struct, and then some on the whole.
-func (p *planner) ofFields(t reflect.Type, planOf func(site, reflect.StructField) plan, whole ...plan) plan {
+// ofFields runs a plan on each written field of a struct.
+func (p *planner) ofFields(t reflect.Type, planOf func(site, reflect.StructField) plan) plan {
 	var steps []plan
 	for _, f := range writtenFields(t) {
 		if i, d := f.Index[0], planOf(siteOf(t, f), f); d != nil {
 			steps = append(steps, func(v reflect.Value) { d(v.Field(i)) })
 		}
 	}
-	if steps = append(steps, whole...); steps == nil {
+	if steps == nil {
 		return nil
 	}
 	return func(v reflect.Value) {

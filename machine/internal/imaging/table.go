@@ -25,6 +25,7 @@ type table struct {
 	copier       *copier
 	checker      *checker
 	bytes        *noter
+	carries      bool                // Its notes travel in carriers, if the values have a place for them.
 	digested     func(reflect.Value) // It changes the shallow copy of a value for a digest, unless it is nil.
 }
 
@@ -135,21 +136,49 @@ func (t *table) write(w sink) error {
 			return err
 		}
 	}
-	var format any = mapFormat
-	if notes != nil {
-		format = msgpack.RawMessage{notesInTrailer, 0, mapFormat}
-	}
-	_ = newEncoder(w.Writer).EncodeMulti(0, format, len(t.order)) // Flush repeats an error.
-	if err := t.writeEntries(w); err != nil {
+	key := site{t.of.Key(), "a key"}
+	writeKey := writerTo(w.Writer, key, w.digest, reflect.PointerTo(key.Type).NumMethod() > 0, nil)
+	trailer, err := t.writeHead(w.Writer, writeKey, notes)
+	if err != nil {
 		return err
 	}
-	_, _ = w.Write(notes)
+	if err := t.writeEntries(w, writeKey); err != nil {
+		return err
+	}
+	_, _ = w.Write(trailer) // Flush repeats an error.
 	return w.Flush()
 }
 
-func (t *table) writeEntries(w sink) error {
-	key := site{t.of.Key(), "a key"}
-	writeKey := writerTo(w.Writer, key, w.digest, reflect.PointerTo(key.Type).NumMethod() > 0, nil)
+// writeHead writes all that precedes the real entries. It returns the notes if no carrier takes them.
+func (t *table) writeHead(w *bufio.Writer, writeKey write, notes []byte) (trailer []byte, err error) {
+	e, n := newEncoder(w), len(t.order)
+	if notes == nil {
+		return nil, e.EncodeMulti(0, mapFormat, n)
+	}
+	var form carrier
+	if t.carries {
+		form = carrierOf(t.at.Type)
+	}
+	if form.size == 0 {
+		return notes, e.EncodeMulti(0, msgpack.RawMessage{notesInTrailer, 0, mapFormat}, n)
+	}
+	carriers := (len(notes) + form.size - 1) / form.size
+	if err := e.EncodeMulti(0, msgpack.RawMessage{notesCarried, mapFormat}, carriers+n); err != nil {
+		return nil, err
+	}
+	key := shortest(t.keys, t.order)
+	for piece := range slices.Chunk(notes, form.size) {
+		if err := writeKey(key); err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(form.around(piece)); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+func (t *table) writeEntries(w sink, writeKey write) error {
 	c := t.checker
 	verify := c.doubts || c.compares
 	taken := newTaker(w.Writer, t.bytes.seed, !verify)

@@ -55,7 +55,7 @@ func (f *fit) restoreTable(m reflect.Value, name string, blank func(reflect.Valu
 	if err != nil {
 		return fmt.Errorf(inNotes, name, err)
 	}
-	return f.endTable(name)
+	return nil
 }
 
 // entry decodes a key and its value.
