@@ -67,7 +67,7 @@ func TestRowsThatTheCostsDecideSaySo(t *testing.T) {
 	costs := filepath.Join(t.TempDir(), "costs.yaml")
 	require.NoError(t, os.WriteFile(costs, []byte("fsync: 5ms\n"), 0o600))
 	for want, s := range map[string]Setting{
-		"p1 processor":     {Processes: 9, Batch: 1, Outstanding: 64},
+		"p1 processor":     {Processes: 15, Batch: 1, Outstanding: 64},
 		"disk":             {Processes: 3, Fsync: true, Outstanding: 1},
 		"round trips":      {Processes: 3, Outstanding: 1, Bandwidth: 1e9}, // Only a second run shows it.
 		"the offered rate": {Processes: 3, Rate: 1000},
