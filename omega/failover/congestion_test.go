@@ -101,3 +101,17 @@ func TestDoubtIsBackAfterTheCongestion(t *testing.T) {
 	c.run(15 * ms)
 	require.Equal(t, ids{2, 2}, c.trusted(2, 3))
 }
+
+// The leader sends only heartbeats while requests wait, as it does with a slow disk. So the pings back off.
+func TestALeaderThatWasOftenSilentIsReplacedAtMostFiveTicksLater(t *testing.T) {
+	const usual, fiveTicks = 15 * ms, 10 * ms
+	for freeze := time.Duration(0); freeze < interval; freeze += 7 * ms {
+		c := started(t, 3)
+		c.clog(20*ms, ms, fromLeader, func() { c.at(2).Arriving(1) })
+		c.run(2*interval + freeze)
+		c.requireNoChange(t)
+		c.pause(true, 1)
+		c.run(usual + fiveTicks)
+		require.Equal(t, ids{2, 2}, c.trusted(2, 3), "frozen after %v", freeze)
+	}
+}

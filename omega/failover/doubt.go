@@ -35,8 +35,8 @@ const (
 	fine, fade = 256, 128
 	// noisePeers is how many other followers measure the noise. One alone might be slow itself.
 	noisePeers = 2
-	// mostBackoff bounds the wait for a ping at 32 ticks, which is just above the default interval.
-	mostBackoff = 5
+	// mostBackoff bounds the wait for a ping at 8 ticks, because a frozen leader is noticed that much later.
+	mostBackoff = 3
 	// The answer to a ping has half of the patience, which covers a usual one, and one part in jitter more.
 	jitter = 16
 )
@@ -53,7 +53,7 @@ type doubt struct {
 
 	pinged bool // Since that packet.
 	// A ping needs a silence of at least 2^backoff ticks. Each ping doubles that, and each interval halves
-	// it. So it settles at the usual silence of the leader, with one ping in an interval.
+	// it. So a leader that is often silent gets up to three pings in a default interval.
 	backoff int
 
 	of      process.ID // The doubted leader, 0 if there is no doubt.

@@ -176,9 +176,9 @@ func TestAPingThatTheLeaderAnswersSparesTheOthersADoubt(t *testing.T) {
 	require.Equal(t, 1, s.until(s.doubts), "the doubt comes no later than without a ping")
 }
 
-func TestEachPingDoublesTheSilenceThatTheNextOneNeeds(t *testing.T) {
+func TestEachPingDoublesTheSilenceThatTheNextOneNeedsUpToEightTicks(t *testing.T) {
 	s := among(2, 3)
-	for _, ticks := range []int{3, 3, 4, 8, 16} {
+	for _, ticks := range []int{3, 3, 4, 8, 8} {
 		s.hear(1)
 		require.Equal(t, ticks, s.untilPing())
 	}

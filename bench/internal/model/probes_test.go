@@ -33,8 +33,8 @@ func (n countingBeats) Send(to process.ID, h omega.Heartbeat) {
 // In each scene, some follower often hears nothing of the leader for longer than its patience.
 func TestAHealthyClusterSendsFewProbes(t *testing.T) {
 	const ms = time.Millisecond
-	// In each interval, two other followers answer a follower, and its ping and the answer are two more.
-	const mostEarly = 5
+	// In each interval, two other followers answer a follower, and the leader answers its three pings.
+	const mostEarly = 2 + 3*2
 	region := []int{0, 0, 0, 1, 1, 2, 2}
 	for name, scene := range map[string]struct {
 		variant string
