@@ -5,7 +5,6 @@ import (
 
 	"paxon/caspaxos/caspaxostest"
 	"paxon/conformance"
-	"paxon/consensus"
 	"paxon/consensus/consensustest"
 	"paxon/explore"
 	"paxon/explore/setting"
@@ -18,14 +17,11 @@ import (
 	"paxon/internal/killboard/brokentob"
 	"paxon/internal/killboard/flawed"
 	"paxon/internal/tooling/stage"
-	"paxon/leader"
 	"paxon/leader/leadertest"
 	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/process"
-	"paxon/register"
 	"paxon/register/registertest"
-	"paxon/retransmit"
 	"paxon/retransmit/retransmittest"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -79,14 +75,10 @@ func (e Entry) ID() string { return e.Part + "/" + e.Name }
 
 // Entries lists everything that is broken on purpose.
 func Entries() []Entry {
-	var all []Entry
-	for _, of := range []func() []Entry{
-		registers, consensuses, coordinators, leaders, omegas, links, broadcasts, changes, compositions,
-		reads, machines, stores, programs, memberships, tables, byzantine,
-	} {
-		all = append(all, of()...)
-	}
-	return all
+	return slices.Concat(
+		registers(), consensuses(), coordinators(), leaders(), omegas(), links(), broadcasts(), changes(),
+		compositions(), reads(), machines(), stores(), programs(), memberships(), tables(), byzantine(),
+	)
 }
 
 func registers() []Entry {
@@ -94,13 +86,7 @@ func registers() []Entry {
 	for _, p := range brokenregister.Parts() {
 		e := Entry{Flaw: p.Flaw, Part: Register, assumptions: p.Assumptions}
 		e.suite = func(a conformance.Assumptions) error { return registertest.Check(p.Factory, a) }
-		e.runs = e.plug(p.In, func(v *seasons.Variant) {
-			v.Registers = func(
-				h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-			) register.Array {
-				return p.Factory(h, net, c)
-			}
-		})
+		e.runs = e.plug(p.In, func(v *seasons.Variant) { v.Registers = p.Factory })
 		all = append(all, e)
 	}
 	return all
@@ -113,18 +99,7 @@ func consensuses() []Entry {
 		e.suite = func(a conformance.Assumptions) error {
 			return consensustest.CheckOver(p.Factory, p.Registers, a)
 		}
-		e.runs = e.plug(p.In, func(v *seasons.Variant) {
-			v.Registers = func(
-				h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-			) register.Array {
-				return p.Registers(h, net, c)
-			}
-			v.Consensus = func(
-				h seasons.Host, r register.Array, c register.Config,
-			) consensus.Array {
-				return p.Factory(h, r, c)
-			}
-		})
+		e.runs = e.plug(p.In, func(v *seasons.Variant) { v.Registers, v.Consensus = p.Registers, p.Factory })
 		all = append(all, e)
 	}
 	return all
@@ -135,11 +110,7 @@ func leaders() []Entry {
 	for _, p := range brokenleader.Parts() {
 		e := Entry{Flaw: p.Flaw, Part: Leader, assumptions: p.Assumptions}
 		e.suite = func(a conformance.Assumptions) error { return leadertest.Check(p.Factory, a) }
-		e.runs = e.plug(plain, func(v *seasons.Variant) {
-			v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
-				return p.Factory(h, o)
-			}
-		})
+		e.runs = e.plug(plain, func(v *seasons.Variant) { v.Leader = p.Factory })
 		all = append(all, e)
 	}
 	return all

@@ -3,6 +3,7 @@ package killboard
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"paxon/explore"
@@ -31,13 +32,8 @@ func searched(c flawed.Composition) *explore.Config {
 	if c.Variant.Memory {
 		return searchedInMemory(c)
 	}
-	inConsensus := false
-	for _, p := range []string{
-		sim.ReadWriteAbort, sim.ReadWriteCommit, sim.WriteCommit, sim.ConsensusAgreement,
-	} {
-		inConsensus = inConsensus || c.Breaks(p)
-	}
-	if !inConsensus {
+	inConsensus := []string{sim.ReadWriteAbort, sim.ReadWriteCommit, sim.WriteCommit, sim.ConsensusAgreement}
+	if !slices.ContainsFunc(inConsensus, c.Breaks) {
 		return nil
 	}
 	b := explore.Bounds{Processes: c.Processes, Rounds: []int{1, 1}, Instances: 1}

@@ -15,32 +15,21 @@ import (
 // NoAgeCheck accepts messages from proposers of any age. It ignores the floor, too, which would replace the
 // ages.
 func NoAgeCheck(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		switch m := m.(type) {
-		case caspaxos.Ask:
-			m.Age = math.MaxUint64
-			return m
-		case caspaxos.Forbid:
-			m.Floor = 0
-			return m
-		}
-		return m
-	}, nil)
+	return messages(on, both(
+		each(func(_ *wrapped, m *caspaxos.Ask) { m.Age = math.MaxUint64 }),
+		noFloor(),
+	), nil)
 }
+
+// noFloor hides the floor of the collected rounds from a copy.
+func noFloor() filter { return each(func(_ *wrapped, m *caspaxos.Forbid) { m.Floor = 0 }) }
 
 // NoFastForward does not advance the rounds of proposers beyond those that were collected.
 func NoFastForward(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		switch m := m.(type) {
-		case caspaxos.Advance:
-			m.Floor = 0
-			return m
-		case caspaxos.Forbid:
-			m.Floor = 0
-			return m
-		}
-		return m
-	}, nil)
+	return messages(on, both(
+		each(func(_ *wrapped, m *caspaxos.Advance) { m.Floor = 0 }),
+		noFloor(),
+	), nil)
 }
 
 // collectionByValue removes a tombstone whatever its round is.
@@ -48,83 +37,49 @@ func collectionByValue(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		store := caspaxostest.WatchCopies(h.Store)
 		h.Store = store
-		return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-			remove, ok := m.(caspaxos.Remove)
-			if !ok {
-				return m
-			}
-			remove.Tombstones = slices.Clone(remove.Tombstones)
-			for i, t := range remove.Tombstones {
+		return messages(on, each(func(_ *wrapped, m *caspaxos.Remove) {
+			m.Tombstones = slices.Clone(m.Tombstones)
+			for i, t := range m.Tombstones {
 				if c := store.Of[t.Key]; !c.Written.IsZero() {
-					remove.Tombstones[i].Ballot = c.Written
+					m.Tombstones[i].Ballot = c.Written
 				}
 			}
-			return remove
-		}, nil)(h, o, s)
+		}), nil)(h, o, s)
 	}
 }
 
 // collectedInDoubt collects also keys with a change whose fate is open.
 func collectedInDoubt(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, nil, func(_ *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
-		if a, ok := m.(caspaxos.Advanced); ok {
-			a.Except = nil
-			return a
-		}
-		return m
-	})
+	return messages(on, nil, each(func(_ *wrapped, m *caspaxos.Advanced) { m.Except = nil }))
 }
 
 // floorLetIn accepts rounds of the highest number that was collected, and refuses only lower ones.
 func floorLetIn(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		if f, ok := m.(caspaxos.Forbid); ok {
-			f.Floor--
-			return f
-		}
-		return m
-	}, nil)
+	return messages(on, each(func(_ *wrapped, m *caspaxos.Forbid) { m.Floor-- }), nil)
 }
 
 // NeverRemoves ignores requests to remove tombstones.
 func NeverRemoves(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		if _, ok := m.(caspaxos.Remove); ok {
-			return nil
-		}
-		return m
-	}, nil)
+	return messages(on, drop[caspaxos.Remove], nil)
 }
 
 // noEpochCheck accepts requests of earlier configurations. It also ignores the floor of rounds, which would
 // make them mostly harmless.
 func noEpochCheck(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
-		switch m := m.(type) {
-		case caspaxos.Ask:
-			m.Epoch = w.Configuration().Epoch
-			return m
-		case caspaxos.Installed:
-			m.Highest = 0
-			return m
-		}
-		return m
-	}, nil)
+	return messages(on, both(
+		each(func(w *wrapped, m *caspaxos.Ask) { m.Epoch = w.Configuration().Epoch }),
+		each(func(_ *wrapped, m *caspaxos.Installed) { m.Highest = 0 }),
+	), nil)
 }
 
 // EmptyLearner empties the pages that a learner receives.
 func EmptyLearner(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
-		page, ok := m.(caspaxos.Page)
-		learns := slices.ContainsFunc(w.Configuration().Learners, func(l caspaxos.Learner) bool {
-			return l.Process == w.self
-		})
-		if ok && learns {
-			page.Records = nil
-			return page
+	return messages(on, each(func(w *wrapped, m *caspaxos.Page) {
+		self := func(l caspaxos.Learner) bool { return l.Process == w.self }
+		if slices.ContainsFunc(w.Configuration().Learners, self) {
+			m.Records = nil
 		}
-		return m
-	}, nil)
+	}), nil)
 }
 
 // keepsCopies makes a learner believe that it began long ago and has never stopped, so that it keeps its old
@@ -143,17 +98,15 @@ func keepsCopies(on caspaxostest.Base) caspaxostest.Factory {
 		}
 		return c
 	}
-	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
-		switch m := m.(type) {
-		case caspaxos.Stale:
-			m.Configuration = once(w.Configuration(), m.Configuration)
-			return m
-		case caspaxos.Install:
-			m.Configuration = once(w.Configuration(), m.Configuration)
-			return m
-		}
-		return m
-	}, nil)
+	return told(on, func(w *wrapped, c *caspaxos.Configuration) { *c = once(w.Configuration(), *c) })
+}
+
+// told changes the configurations that a process is told of.
+func told(on caspaxostest.Base, change func(w *wrapped, c *caspaxos.Configuration)) caspaxostest.Factory {
+	return messages(on, both(
+		each(func(w *wrapped, m *caspaxos.Stale) { change(w, &m.Configuration) }),
+		each(func(w *wrapped, m *caspaxos.Install) { change(w, &m.Configuration) }),
+	), nil)
 }
 
 // removedWhilePromised removes a tombstone although the copy has promised a later round.
@@ -171,47 +124,32 @@ func neverCaughtUp(on caspaxostest.Base) caspaxostest.Factory { return withheld[
 
 // withheld drops all messages of a type.
 func withheld[M caspaxos.Message](on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, nil, func(_ *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
-		if _, ok := m.(M); ok {
-			return nil
-		}
-		return m
-	})
+	return messages(on, nil, drop[M])
 }
 
 // listsLess drops the first key of each page.
 func listsLess(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		if page, ok := m.(caspaxos.Page); ok && len(page.Records) > 0 {
-			page.Records = page.Records[1:]
-			return page
+	return messages(on, each(func(_ *wrapped, m *caspaxos.Page) {
+		if len(m.Records) > 0 {
+			m.Records = m.Records[1:]
 		}
-		return m
-	}, nil)
+	}), nil)
 }
 
 // lateAnswers numbers its looks from the beginning in each incarnation.
 func lateAnswers(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
-		seen, ok := m.(caspaxos.Seen)
-		if ok && seen.Number < uint64(len(w.looks)) {
-			seen.Number = w.looks[seen.Number]
-			return seen
+	in := each(func(w *wrapped, m *caspaxos.Seen) {
+		if m.Number < uint64(len(w.looks)) {
+			m.Number = w.looks[m.Number]
 		}
-		return m
-	}, func(w *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
-		look, ok := m.(caspaxos.Look)
-		if !ok {
-			return m
-		}
-		i := slices.Index(w.looks, look.Number)
-		if i < 0 {
-			i = len(w.looks)
-			w.looks = append(w.looks, look.Number)
-		}
-		look.Number = uint64(i)
-		return look
 	})
+	out := each(func(w *wrapped, m *caspaxos.Look) {
+		if !slices.Contains(w.looks, m.Number) {
+			w.looks = append(w.looks, m.Number)
+		}
+		m.Number = uint64(slices.Index(w.looks, m.Number))
+	})
+	return messages(on, in, out)
 }
 
 // RoundsRestart uses the rounds of the first incarnation in each one.
@@ -219,19 +157,11 @@ func RoundsRestart(on caspaxostest.Base) caspaxostest.Factory {
 	of := func(life, turn process.Incarnation) process.Incarnation {
 		return life<<process.TurnBits | turn&(1<<process.TurnBits-1)
 	}
-	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
-		if a, ok := m.(caspaxos.Answer); ok {
-			a.Round.Incarnation = of(w.life, a.Round.Incarnation)
-			return a
-		}
-		return m
-	}, func(_ *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
-		if a, ok := m.(caspaxos.Ask); ok {
-			a.Round.Incarnation = of(1, a.Round.Incarnation)
-			return a
-		}
-		return m
+	in := each(func(w *wrapped, m *caspaxos.Answer) {
+		m.Round.Incarnation = of(w.life, m.Round.Incarnation)
 	})
+	out := each(func(_ *wrapped, m *caspaxos.Ask) { m.Round.Incarnation = of(1, m.Round.Incarnation) })
+	return messages(on, in, out)
 }
 
 // silentRecovery does not announce that a process has recovered.
@@ -239,12 +169,11 @@ func silentRecovery(on caspaxostest.Base) caspaxostest.Factory { return withheld
 
 // panics panics when an accept is refused.
 func panics(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		if a, ok := m.(caspaxos.Answer); ok && a.Kind == caspaxos.AcceptRefused {
+	return messages(on, each(func(_ *wrapped, m *caspaxos.Answer) {
+		if m.Kind == caspaxos.AcceptRefused {
 			panic("broken: refused")
 		}
-		return m
-	}, nil)
+	}), nil)
 }
 
 // showsUndurable answers a look with what is in flight to the disk.

@@ -13,13 +13,7 @@ import (
 // too, which would replace their ages.
 func addedNotAwaited(on caspaxostest.Base) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
-		return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-			if f, ok := m.(caspaxos.Forbid); ok {
-				f.Floor = 0
-				return f
-			}
-			return m
-		}, func(w *wrapped, to process.ID, m caspaxos.Message) caspaxos.Message {
+		return messages(on, noFloor(), func(w *wrapped, to process.ID, m caspaxos.Message) caspaxos.Message {
 			a, ok := m.(caspaxos.Advance)
 			if !ok || to == w.self || slices.Contains(s.Initial.Proposers, to) {
 				return m
@@ -55,17 +49,7 @@ func (p staleEdit) Edit(e caspaxos.Edit, done func(caspaxos.Status)) caspaxos.St
 
 // keepsWhileAway hides from a proposer that it was none for a while.
 func keepsWhileAway(on caspaxostest.Base) caspaxostest.Factory {
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
-		switch m := m.(type) {
-		case caspaxos.Stale:
-			m.Configuration.Newcomers = nil
-			return m
-		case caspaxos.Install:
-			m.Configuration.Newcomers = nil
-			return m
-		}
-		return m
-	}, nil)
+	return told(on, func(_ *wrapped, c *caspaxos.Configuration) { c.Newcomers = nil })
 }
 
 // neverAsks does not ask whether the process has become a proposer.

@@ -9,13 +9,12 @@ import (
 	"paxon/seasons"
 )
 
-// wrapped is one incarnation whose messages in and out are changed. A change to nil drops the message.
+// wrapped is one incarnation whose messages in and out are changed.
 type wrapped struct {
 	caspaxostest.Part
-	self process.ID
-	life process.Incarnation
-	in   func(w *wrapped, m caspaxos.Message) caspaxos.Message
-	out  func(w *wrapped, to process.ID, m caspaxos.Message) caspaxos.Message
+	self    process.ID
+	life    process.Incarnation
+	in, out filter
 	// The state of the changes is here and not in closures, so that an exhaustive search sees it.
 	looks   []uint64  // The numbers of looks, in the order in which they were sent.
 	posed   []message // Messages to receive as if other processes had sent them.
@@ -41,31 +40,48 @@ func (w *wrapped) Turn() {
 
 // Receive receives a packet with its message changed.
 func (w *wrapped) Receive(from process.ID, packet retransmit.Packet) {
-	had := packet.Body != nil
-	packet = changed(packet, func(m caspaxos.Message) caspaxos.Message {
-		if w.in == nil {
-			return m
-		}
-		return w.in(w, m)
-	})
-	if from == w.self && had && packet.Body == nil {
-		return // There is nothing to acknowledge.
+	if packet, ok := w.pass(w.in, from, packet); ok {
+		w.Part.Receive(from, packet)
 	}
-	w.Part.Receive(from, packet)
 }
 
-func changed(
-	packet retransmit.Packet, by func(m caspaxos.Message) caspaxos.Message,
-) retransmit.Packet {
-	m, ok := packet.Body.(caspaxos.Message)
-	if !ok {
-		return packet
+// pass puts the message of a packet through a filter, which may be nil. Ok is false if nothing is left of it.
+func (w *wrapped) pass(f filter, peer process.ID, packet retransmit.Packet) (_ retransmit.Packet, ok bool) {
+	m, has := packet.Body.(caspaxos.Message)
+	if !has || f == nil {
+		return packet, true
 	}
-	packet.Body = nil
-	if m = by(m); m != nil {
-		packet.Body = m
+	packet.Body = f(w, peer, m)
+	return packet, packet.Body != nil || peer != w.self // Only another process needs an acknowledgement.
+}
+
+// filter returns the message that takes the place of one from or to a peer, or nil to drop it.
+type filter = func(w *wrapped, peer process.ID, m caspaxos.Message) caspaxos.Message
+
+// each is a filter that changes the messages of type M, and leaves all others as they are.
+func each[M caspaxos.Message](change func(w *wrapped, m *M)) filter {
+	return func(w *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
+		if own, is := m.(M); is {
+			change(w, &own)
+			return own
+		}
+		return m
 	}
-	return packet
+}
+
+// drop is a filter that drops the messages of type M.
+func drop[M caspaxos.Message](_ *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
+	if _, is := m.(M); is {
+		return nil
+	}
+	return m
+}
+
+// both is one filter after the other.
+func both(first, second filter) filter {
+	return func(w *wrapped, peer process.ID, m caspaxos.Message) caspaxos.Message {
+		return second(w, peer, first(w, peer, m))
+	}
 }
 
 // links are those of a wrapped incarnation.
@@ -75,25 +91,13 @@ type links struct {
 }
 
 func (l links) Send(to process.ID, packet retransmit.Packet) {
-	had := packet.Body != nil
-	packet = changed(packet, func(m caspaxos.Message) caspaxos.Message {
-		if l.of.out == nil {
-			return m
-		}
-		return l.of.out(l.of, to, m)
-	})
-	if to == l.Self() && had && packet.Body == nil {
-		return // There is nothing to acknowledge.
+	if packet, ok := l.of.pass(l.of.out, to, packet); ok {
+		l.Net.Send(to, packet)
 	}
-	l.Net.Send(to, packet)
 }
 
-// messages changes incoming and outgoing messages. Either function may be nil.
-func messages(
-	on caspaxostest.Base,
-	in func(w *wrapped, m caspaxos.Message) caspaxos.Message,
-	out func(w *wrapped, to process.ID, m caspaxos.Message) caspaxos.Message,
-) caspaxostest.Factory {
+// messages changes incoming and outgoing messages. Either filter may be nil.
+func messages(on caspaxostest.Base, in, out filter) caspaxostest.Factory {
 	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
 		w := &wrapped{self: h.Net.Self(), life: h.Incarnation, in: in, out: out}
 		h.Net = links{h.Net, w}

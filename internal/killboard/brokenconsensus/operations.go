@@ -52,96 +52,74 @@ func (i instance) Propose(k register.Round, v register.Value, done done) {
 
 // roundsRestart is Fig. 13 as printed: after a crash, a process uses the rounds of its earlier
 // incarnations again (trap 1: rounds that restart; docs/traps.md).
-func roundsRestart() consensustest.Factory {
-	return proposed(func(r request) {
-		k := r.k
-		k.Incarnation = 1
-		r.sound.Propose(k, r.v, r.done)
-	})
+func roundsRestart(r request) {
+	k := r.k
+	k.Incarnation = 1
+	r.sound.Propose(k, r.v, r.done)
 }
 
 // readIgnored writes its own value, even if it has read another one.
-func readIgnored() consensustest.Factory {
-	return proposed(func(r request) {
-		r.reg.Read(r.k, func(_ register.Value, ok bool, higher register.Round) {
-			if !ok {
-				r.done(nil, false, higher)
-				return
-			}
-			r.reg.Write(r.k, r.v, func(ok bool, higher register.Round) { r.done(r.v, ok, higher) })
-		})
+func readIgnored(r request) {
+	r.reg.Read(r.k, func(_ register.Value, ok bool, higher register.Round) {
+		if !ok {
+			r.done(nil, false, higher)
+			return
+		}
+		r.reg.Write(r.k, r.v, func(ok bool, higher register.Round) { r.done(r.v, ok, higher) })
 	})
 }
 
 // decidesEarly takes a read for a decision.
-func decidesEarly() consensustest.Factory {
-	return proposed(func(r request) {
-		r.reg.Read(r.k, func(v register.Value, ok bool, higher register.Round) {
-			if ok && len(v) == 0 {
-				v = r.v
-			}
-			r.done(v, ok, higher)
-		})
+func decidesEarly(r request) {
+	r.reg.Read(r.k, func(v register.Value, ok bool, higher register.Round) {
+		if ok && len(v) == 0 {
+			v = r.v
+		}
+		r.done(v, ok, higher)
 	})
 }
 
 // ownValue returns its own value, even if another one is decided.
-func ownValue() consensustest.Factory {
-	return proposed(func(r request) {
-		r.sound.Propose(r.k, r.v, func(_ register.Value, ok bool, higher register.Round) {
-			r.done(r.v, ok, higher)
-		})
+func ownValue(r request) {
+	r.sound.Propose(r.k, r.v, func(_ register.Value, ok bool, higher register.Round) {
+		r.done(r.v, ok, higher)
 	})
 }
 
 // inventsValue proposes a value that no caller has proposed.
-func inventsValue() consensustest.Factory {
-	return proposed(func(r request) { r.sound.Propose(r.k, register.Value("invented"), r.done) })
-}
+func inventsValue(r request) { r.sound.Propose(r.k, register.Value("invented"), r.done) }
 
 // alwaysAborts aborts every propose. Agreement holds, and termination does not.
-func alwaysAborts() consensustest.Factory {
-	return proposed(func(r request) {
-		r.host.Clock.After(time.Millisecond, func() { r.done(nil, false, r.k) })
-	})
+func alwaysAborts(r request) {
+	r.host.Clock.After(time.Millisecond, func() { r.done(nil, false, r.k) })
 }
 
 // mute proposes, and never calls done.
-func mute() consensustest.Factory {
-	return proposed(func(r request) {
-		r.sound.Propose(r.k, r.v, func(register.Value, bool, register.Round) {})
-	})
+func mute(r request) {
+	r.sound.Propose(r.k, r.v, func(register.Value, bool, register.Round) {})
 }
 
 // completesTwice calls done twice.
-func completesTwice() consensustest.Factory {
-	return proposed(func(r request) {
-		r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, higher register.Round) {
-			r.done(d, ok, higher)
-			r.done(d, ok, higher)
-		})
+func completesTwice(r request) {
+	r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, higher register.Round) {
+		r.done(d, ok, higher)
+		r.done(d, ok, higher)
 	})
 }
 
 // synchronous calls done before Propose has returned.
-func synchronous() consensustest.Factory {
-	return proposed(func(r request) { r.done(r.v, true, register.Round{}) })
-}
+func synchronous(r request) { r.done(r.v, true, register.Round{}) }
 
 // namelessAbort does not name the round that won.
-func namelessAbort() consensustest.Factory {
-	return proposed(func(r request) {
-		r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, _ register.Round) {
-			r.done(d, ok, register.Round{})
-		})
+func namelessAbort(r request) {
+	r.sound.Propose(r.k, r.v, func(d register.Value, ok bool, _ register.Round) {
+		r.done(d, ok, register.Round{})
 	})
 }
 
 // deafToCancel goes on with a propose after Cancel.
-func deafToCancel() consensustest.Factory {
-	return func(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
-		return deaf{consensus.New(registers)}
-	}
+func deafToCancel(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
+	return deaf{consensus.New(registers)}
 }
 
 type deaf struct{ consensus.Array }
@@ -153,10 +131,8 @@ type deafInstance struct{ consensus.Consensus }
 func (deafInstance) Cancel() {}
 
 // acceptsOwn returns its own last proposal as the value that its copy has accepted.
-func acceptsOwn() consensustest.Factory {
-	return func(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
-		return own{consensus.New(registers), map[register.Instance]register.Value{}}
-	}
+func acceptsOwn(_ seasons.Host, registers register.Array, _ register.Config) consensus.Array {
+	return own{consensus.New(registers), map[register.Instance]register.Value{}}
 }
 
 type own struct {

@@ -37,23 +37,23 @@ func plain() []Part {
 	return []Part{
 		part("rounds-restart", "rounds restart after recovery",
 			"trap 1: Fig. 13 as printed; asked of others in Tencent/phxpaxos#145",
-			roundsRestart(), sim.ConsensusAgreement),
-		part("read-ignored", "the value read is ignored", "", readIgnored(), sim.ConsensusAgreement),
+			proposed(roundsRestart), sim.ConsensusAgreement),
+		part("read-ignored", "the value read is ignored", "", proposed(readIgnored), sim.ConsensusAgreement),
 		part("decides-early", "it decides before it has written", "",
-			decidesEarly(), sim.ConsensusAgreement),
+			proposed(decidesEarly), sim.ConsensusAgreement),
 		part("own-value", "it returns its own value, even if another one is decided",
-			"", ownValue(), sim.ConsensusAgreement),
-		part("invents-value", "it invents a value", "", inventsValue(), sim.ConsensusValidity),
-		part("always-aborts", "it always aborts", "", alwaysAborts(), sim.ConsensusTermination),
-		part("mute", "it never returns", "", mute(), stage.NonTriviality, stage.Progress),
-		part("completes-twice", "done is called twice", "", completesTwice(), stage.DoneOnce),
+			"", proposed(ownValue), sim.ConsensusAgreement),
+		part("invents-value", "it invents a value", "", proposed(inventsValue), sim.ConsensusValidity),
+		part("always-aborts", "it always aborts", "", proposed(alwaysAborts), sim.ConsensusTermination),
+		part("mute", "it never returns", "", proposed(mute), stage.NonTriviality, stage.Progress),
+		part("completes-twice", "done is called twice", "", proposed(completesTwice), stage.DoneOnce),
 		part("synchronous", "done is called before the propose has returned",
-			"", synchronous(), stage.DoneLater),
-		part("deaf-to-cancel", "Cancel is ignored", "", deafToCancel(), stage.DoneWanted),
+			"", proposed(synchronous), stage.DoneLater),
+		part("deaf-to-cancel", "Cancel is ignored", "", deafToCancel, stage.DoneWanted),
 		part("nameless-abort", "an abort does not name the round that won",
-			"", namelessAbort(), stage.AbortLegality),
+			"", proposed(namelessAbort), stage.AbortLegality),
 		part("accepts-own", "it takes its own last proposal for the value that it has accepted", "",
-			acceptsOwn(), sim.ConsensusAgreement),
+			acceptsOwn, sim.ConsensusAgreement),
 		composed("accepted-in-any-round", sim.ConsensusAgreement),
 	}
 }
@@ -62,15 +62,15 @@ func plain() []Part {
 func seasonal() []Part {
 	fall := []Part{
 		part("everybody-permitted", "every process is permitted to write fast, so that two do", "",
-			everybodyPermitted(), sim.ConsensusAgreement),
+			everybodyPermitted, sim.ConsensusAgreement),
 		part("permission-kept", "a process that recovers keeps its permission, which it may have used", "",
 			permissionKept(), sim.ConsensusAgreement),
 		part("permitted-unasked", "a process writes fast without permission of the copies", "",
-			permittedUnasked(), sim.ConsensusAgreement),
+			permittedUnasked, sim.ConsensusAgreement),
 		part("permission-repeated", "a repeated WRITE gets a permission that was refused the first time",
-			"trap 13", Fast(), sim.ConsensusAgreement),
+			"trap 13", soundFast, sim.ConsensusAgreement),
 	}
-	fall[len(fall)-1].Registers = permittedAnew()
+	fall[len(fall)-1].Registers = permittedAnew
 	for i := range fall {
 		fall[i].In = "fall"
 	}

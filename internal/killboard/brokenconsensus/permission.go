@@ -15,10 +15,8 @@ func fast(registers register.Array, c register.Config) consensus.Array {
 }
 
 // everybodyPermitted permits every process to propose without reading.
-func everybodyPermitted() consensustest.Factory {
-	return func(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
-		return permissive{fast(registers, c)}
-	}
+func everybodyPermitted(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
+	return permissive{fast(registers, c)}
 }
 
 type permissive struct{ consensus.Array }
@@ -47,10 +45,8 @@ func (a keeping) Permitted(l register.Instance) bool {
 }
 
 // permittedUnasked takes every write that commits for permission, even if the copies gave none.
-func permittedUnasked() consensustest.Factory {
-	return func(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
-		return fast(generous{registers}, c)
-	}
+func permittedUnasked(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
+	return fast(generous{registers}, c)
 }
 
 type generous struct{ register.Array }

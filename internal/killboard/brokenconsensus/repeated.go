@@ -5,33 +5,28 @@ import (
 	"paxon/consensus/consensustest"
 	"paxon/process"
 	"paxon/register"
-	"paxon/register/registertest"
 	"paxon/retransmit"
 	"paxon/seasons"
 )
 
-// Fast is sound fast consensus. It is for registers that are broken.
-func Fast() consensustest.Factory {
-	return func(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
-		return fast(registers, c)
-	}
+// soundFast is sound fast consensus. It is for registers that are broken.
+func soundFast(_ seasons.Host, registers register.Array, c register.Config) consensus.Array {
+	return fast(registers, c)
 }
 
 // permittedAnew are registers whose copies decide again about permission when a WRITE is repeated (trap
 // 13: the answer to a repeated WRITE; docs/traps.md). They then ignore that the instance holds a value,
 // because it is the one of this WRITE. So the second answer may give a permission that was refused in
 // the first, because another round had written.
-func permittedAnew() registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		a := &anew{
-			last: map[register.Instance]register.Round{}, repeated: map[register.Instance]bool{},
-			touched: map[register.Instance]bool{}, window: register.Instance(c.Window),
-		}
-		a.Array = consensustest.Ours()(h, anewNet{net, a}, c)
-		return a
+func permittedAnew(
+	h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+) register.Array {
+	a := &anew{
+		last: map[register.Instance]register.Round{}, repeated: map[register.Instance]bool{},
+		touched: map[register.Instance]bool{}, window: register.Instance(c.Window),
 	}
+	a.Array = consensustest.Ours()(h, anewNet{net, a}, c)
+	return a
 }
 
 type anew struct {

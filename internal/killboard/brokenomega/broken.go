@@ -4,7 +4,6 @@ import (
 	"time"
 
 	"paxon/omega"
-	"paxon/omega/omegatest"
 	"paxon/process"
 	"paxon/seasons"
 )
@@ -31,46 +30,38 @@ type changed struct {
 func (c changed) Trusted() (process.ID, bool) { return c.trusted() }
 
 // neverElects never trusts a process.
-func neverElects(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		return changed{f(h, net, hooks), func() (process.ID, bool) { return 0, false }}
-	}
+func neverElects(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	return changed{Sound(h, net, hooks), func() (process.ID, bool) { return 0, false }}
 }
 
 // electsItself makes every process trust itself.
-func electsItself(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		return changed{f(h, net, hooks), func() (process.ID, bool) { return net.Self(), true }}
-	}
+func electsItself(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	return changed{Sound(h, net, hooks), func() (process.ID, bool) { return net.Self(), true }}
 }
 
 // electsTheDead trusts the same process for ever, even after that has crashed.
-func electsTheDead(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		part := f(h, net, hooks)
-		var first process.ID
-		return changed{part, func() (process.ID, bool) {
-			if first == 0 {
-				first, _ = part.Trusted()
-			}
-			return first, first != 0
-		}}
-	}
+func electsTheDead(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	part := Sound(h, net, hooks)
+	var first process.ID
+	return changed{part, func() (process.ID, bool) {
+		if first == 0 {
+			first, _ = part.Trusted()
+		}
+		return first, first != 0
+	}}
 }
 
 // changesForEver trusts all processes in turn, each for some five heartbeats.
-func changesForEver(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		heard, tell := 0, hooks.Heard
-		hooks.Heard = func(from process.ID, p omega.Progress) {
-			heard++
-			tell(from, p)
-		}
-		all := net.All()
-		return changed{f(h, net, hooks), func() (process.ID, bool) {
-			return all[heard/5%len(all)], true
-		}}
+func changesForEver(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	heard, tell := 0, hooks.Heard
+	hooks.Heard = func(from process.ID, p omega.Progress) {
+		heard++
+		tell(from, p)
 	}
+	all := net.All()
+	return changed{Sound(h, net, hooks), func() (process.ID, bool) {
+		return all[heard/5%len(all)], true
+	}}
 }
 
 // ignoresEpochs does not count recoveries (trap 2: a lost RECOVERED; docs/traps.md). An unstable
@@ -88,19 +79,15 @@ func impatient(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hoo
 }
 
 // ignoresStorage sends heartbeats although its storage hangs (trap 3: a leader that cannot work).
-func ignoresStorage(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		hooks.Healthy = nil
-		return f(h, net, hooks)
-	}
+func ignoresStorage(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	hooks.Healthy = nil
+	return Sound(h, net, hooks)
 }
 
 // hidesProgress sends heartbeats that do not tell how far the process has come (trap 5: the last decision).
-func hidesProgress(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		hooks.Progress = nil
-		return f(h, net, hooks)
-	}
+func hidesProgress(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	hooks.Progress = nil
+	return Sound(h, net, hooks)
 }
 
 // ignoresLag lets a process lead even if it is far behind the others.
@@ -111,27 +98,21 @@ func ignoresLag(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Ho
 }
 
 // BeatsTooSoon sends heartbeats from the constructor.
-func BeatsTooSoon(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		part := f(h, net, hooks)
-		part.Start()
-		return part
-	}
+func BeatsTooSoon(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	part := Sound(h, net, hooks)
+	part.Start()
+	return part
 }
 
 // countsHeads lets a process lead only if a majority hears it, even where other quorums are enough.
-func countsHeads(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		hooks.Enough = nil
-		return f(h, net, hooks)
-	}
+func countsHeads(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	hooks.Enough = nil
+	return Sound(h, net, hooks)
 }
 
 // ignoresFitness trusts a process that sends heartbeats, even if it hears no other process (trap 3).
-func ignoresFitness(f omegatest.Factory) omegatest.Factory {
-	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		return believer{f(h, net, hooks)}
-	}
+func ignoresFitness(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
+	return believer{Sound(h, net, hooks)}
 }
 
 type believer struct{ omega.Part }

@@ -24,24 +24,24 @@ func Parts() []Part {
 	leads, trivial := omegatest.Leadership, omegatest.NonTriviality
 	heads := part("counts-heads", "a majority must hear the leader, even where other quorums are enough",
 		"",
-		countsHeads(Sound), trivial, leads)
+		countsHeads, trivial, leads)
 	heads.Assumptions = conformance.Votes()
 	heads.Assumptions.Lags = true
 	return []Part{
-		part("never-elects", "it never trusts any process", "", neverElects(Sound),
+		part("never-elects", "it never trusts any process", "", neverElects,
 			trivial, leads),
-		part("elects-itself", "every process trusts itself", "", electsItself(Sound),
+		part("elects-itself", "every process trusts itself", "", electsItself,
 			trivial, leads),
 		part("elects-the-dead", "it trusts the same process for ever, even after that has crashed", "",
-			electsTheDead(Sound), leads),
-		part("changes-for-ever", "it trusts all processes in turn", "", changesForEver(Sound), leads),
+			electsTheDead, leads),
+		part("changes-for-ever", "it trusts all processes in turn", "", changesForEver, leads),
 		part("ignores-epochs", "recoveries are not counted, as if every RECOVERED were lost", "trap 2",
 			ignoresEpochs, omegatest.Epoch, leads),
 		part("ignores-fitness", "it trusts a process that is heard, even if that process hears no other",
-			"trap 3: Fig. 28 as printed", ignoresFitness(Sound), leads),
+			"trap 3: Fig. 28 as printed", ignoresFitness, leads),
 		part("ignores-storage", "it sends heartbeats although its storage hangs",
 			"trap 3: Fig. 28 as printed",
-			ignoresStorage(Sound), leads, omegatest.Healthy),
+			ignoresStorage, leads, omegatest.Healthy),
 		part("ignores-lag", "it trusts a process that is far behind the others",
 			"Fig. 28 as printed", ignoresLag, leads),
 		part("impatient", "its time-out is shorter than the time between two heartbeats, and never grows",
@@ -49,9 +49,9 @@ func Parts() []Part {
 			impatient, leads),
 		part("hides-progress", "heartbeats do not tell how far their sender has come",
 			"trap 5: Fig. 28 as printed",
-			hidesProgress(Sound), omegatest.Progress),
+			hidesProgress, omegatest.Progress),
 		part("beats-too-soon", "the constructor sends heartbeats",
-			"", BeatsTooSoon(Sound), omegatest.Silent),
+			"", BeatsTooSoon, omegatest.Silent),
 		heads,
 	}
 }

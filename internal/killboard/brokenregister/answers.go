@@ -6,7 +6,6 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/registertest"
-	"paxon/retransmit"
 	"paxon/seasons"
 )
 
@@ -22,9 +21,7 @@ type matching struct {
 func matched(
 	flaw func(a *matching, from process.ID, m register.Message) (process.ID, register.Message),
 ) registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return func(h seasons.Host, net links, c register.Config) register.Array {
 		return &matching{
 			Array: sound(h, net, c), members: net.All(), flaw: flaw,
 			asked: map[register.Instance]register.Message{},

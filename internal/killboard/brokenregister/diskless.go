@@ -15,9 +15,7 @@ import (
 // and then answers again. So it loses a promise that the rest of the quorum has not given yet. The own part
 // carries the copies.
 func disklessRecovery() (registertest.Factory, seasons.Own) {
-	registers := func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	registers := func(h seasons.Host, net links, c register.Config) register.Array {
 		d := seasons.Meet[diskless](h)
 		d.Array, d.net, d.config = register.NewCrashStop(net, c), net, c
 		d.copies = inMemory{}
@@ -46,7 +44,7 @@ type diskless struct {
 	register.Array                // The proposer.
 	acceptor       register.Array // Nil during the recovery.
 	copies         inMemory
-	net            retransmit.Net[register.Message]
+	net            links
 	config         register.Config
 	waiting        []waitingRequest  // For the end of the recovery.
 	next           register.Instance // Of Settle.

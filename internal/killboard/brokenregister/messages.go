@@ -4,111 +4,73 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/registertest"
-	"paxon/retransmit"
 	"paxon/seasons"
 )
 
-// received makes sound registers whose incoming messages are changed, or dropped if change returns false.
-func received(
-	change func(h seasons.Host) func(from process.ID, m register.Message) (register.Message, bool),
-) registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return changed{sound(h, net, c), change(h)}
+// edit returns the message that the registers get in the place of one that has come.
+type edit = func(m register.Message) register.Message
+
+// on edits the messages of type M, and leaves all others as they are.
+func on[M register.Message](change func(m *M)) edit {
+	return func(m register.Message) register.Message {
+		if own, is := m.(M); is {
+			change(&own)
+			return own
+		}
+		return m
 	}
 }
 
-type changed struct {
+// edited is registers whose incoming messages are changed.
+type edited struct {
 	register.Array
-	change func(from process.ID, m register.Message) (register.Message, bool)
+	edit edit
 }
 
-func (a changed) Receive(from process.ID, m register.Message) bool {
-	m, ok := a.change(from, m)
-	return !ok || a.Array.Receive(from, m)
+func (a edited) Receive(from process.ID, m register.Message) bool {
+	return a.Array.Receive(from, a.edit(m))
 }
 
-// onAckRead makes sound registers whose answers to reads are changed.
-func onAckRead(change func(m register.AckRead) register.AckRead) registertest.Factory {
-	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
-		return func(_ process.ID, m register.Message) (register.Message, bool) {
-			if ack, is := m.(register.AckRead); is {
-				return change(ack), true
-			}
-			return m, true
-		}
-	})
+// received makes sound registers whose incoming messages of type M are changed.
+func received[M register.Message](change func(m *M)) registertest.Factory {
+	return func(h seasons.Host, net links, c register.Config) register.Array {
+		return edited{sound(h, net, c), on(change)}
+	}
 }
 
 // readIgnored reads ⊥, whatever the answers hold.
-func readIgnored() registertest.Factory {
-	return onAckRead(func(m register.AckRead) register.AckRead {
-		m.Written, m.Value = register.Round{}, nil
-		return m
-	})
-}
+func readIgnored(m *register.AckRead) { m.Written, m.Value = register.Round{}, nil }
 
 // lowestWins takes the value with the lowest write round of the answers.
-func lowestWins() registertest.Factory {
-	return onAckRead(func(m register.AckRead) register.AckRead {
-		if len(m.Value) > 0 {
-			m.Written.Number = 1<<20 - m.Written.Number
-		}
-		return m
-	})
+func lowestWins(m *register.AckRead) {
+	if len(m.Value) > 0 {
+		m.Written.Number = 1<<20 - m.Written.Number
+	}
 }
 
 // lastWins ignores the write rounds: it takes the value in the answer that came last.
-func lastWins() registertest.Factory {
-	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
-		order := uint64(0)
-		return func(_ process.ID, m register.Message) (register.Message, bool) {
-			if ack, is := m.(register.AckRead); is && len(ack.Value) > 0 {
-				order++
-				ack.Written = register.Round{Number: order}
-				return ack, true
-			}
-			return m, true
+func lastWins(h seasons.Host, net links, c register.Config) register.Array {
+	order := uint64(0)
+	return edited{sound(h, net, c), on(func(m *register.AckRead) {
+		if len(m.Value) > 0 {
+			order++
+			m.Written = register.Round{Number: order}
 		}
-	})
+	})}
 }
 
 // inventsValue returns a value of its own where nothing was written.
-func inventsValue() registertest.Factory {
-	return onAckRead(func(m register.AckRead) register.AckRead {
-		if len(m.Value) == 0 {
-			m.Value, m.Written = register.Value("invented"), register.Round{Number: 1}
-		}
-		return m
-	})
+func inventsValue(m *register.AckRead) {
+	if len(m.Value) == 0 {
+		m.Value, m.Written = register.Value("invented"), register.Round{Number: 1}
+	}
 }
 
 // namelessAbort does not say which round won.
-func namelessAbort() registertest.Factory {
-	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
-		return func(_ process.ID, m register.Message) (register.Message, bool) {
-			switch m := m.(type) {
-			case register.NackRead:
-				m.Higher = register.Round{}
-				return m, true
-			case register.NackWrite:
-				m.Higher = register.Round{}
-				return m, true
-			}
-			return m, true
-		}
-	})
+func namelessAbort(h seasons.Host, net links, c register.Config) register.Array {
+	reads := edited{sound(h, net, c), on(func(m *register.NackRead) { m.Higher = register.Round{} })}
+	return edited{reads, on(func(m *register.NackWrite) { m.Higher = register.Round{} })}
 }
 
 // panics panics when a higher round wins.
-func panics() registertest.Factory {
-	return received(func(seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
-		return func(_ process.ID, m register.Message) (register.Message, bool) {
-			if nack, is := m.(register.NackRead); is {
-				panic("beaten by " + nack.Higher.String())
-			}
-			return m, true
-		}
-	})
-}
+func panics(m *register.NackRead) { panic("beaten by " + m.Higher.String()) }

@@ -56,17 +56,17 @@ func plain() []Part {
 		part("minority", "a minority is enough", "", minority(), locks...),
 		half,
 		part("one-reads", "reads are enough with one answer", "", oneReads(), locks...),
-		part("read-ignored", "the value read is ignored", "", readIgnored(), sim.WriteCommit),
-		part("lowest-wins", "the lowest write round wins", "", lowestWins(), sim.WriteCommit),
-		part("last-wins", "the last answer wins", "", lastWins(), sim.WriteCommit),
+		part("read-ignored", "the value read is ignored", "", received(readIgnored), sim.WriteCommit),
+		part("lowest-wins", "the lowest write round wins", "", received(lowestWins), sim.WriteCommit),
+		part("last-wins", "the last answer wins", "", lastWins, sim.WriteCommit),
 		part("late-answers", "answers are matched by instance only", "luohaha/MyPaxos#18",
 			lateAnswers(), safety()...),
 		part("any-answer", "answers to a read count for a write", "", anyAnswer(), locks...),
 		part("counts-twice", "each answer counts, also of one process", "", countsTwice(), locks...),
 		part("round-by-number", "rounds are told apart by their numbers alone", "trap 1",
-			roundByNumber(), safety()...),
+			through(roundByNumber), safety()...),
 		part("deaf-to-restarts", "it does not repeat what a crash took", "Fig. 11 as printed",
-			deafToRestarts(), stage.Progress),
+			deafToRestarts, stage.Progress),
 		part("chance", "chance decides how many answers are enough", "", chance(), stage.Deterministic),
 	}
 }
@@ -87,7 +87,7 @@ func restarts() []Part {
 
 	return []Part{
 		part("earlier-incarnation", "an answer to the earlier incarnation counts", "trap 1",
-			earlierIncarnation(), locks...),
+			earlierIncarnation, locks...),
 		part("unchanged-value", "the new round of an unchanged value is not stored", "",
 			unchangedValue(), locks...),
 		part("repeated-read", "a repeated READ is answered during the fsync", "", repeatedRead(), locks...),
@@ -106,18 +106,18 @@ func paxosWith(own seasons.Own) *seasons.Variant {
 // operations are registers whose operations end in a wrong way.
 func operations() []Part {
 	return []Part{
-		part("completes-twice", "done is called twice", "", completesTwice(), stage.DoneOnce),
-		part("synchronous", "done is called at once", "", synchronous(), stage.DoneLater),
+		part("completes-twice", "done is called twice", "", through(completesTwice), stage.DoneOnce),
+		part("synchronous", "done is called at once", "", through(synchronous), stage.DoneLater),
 		part("deaf-to-cancel", "done is called after Cancel", "", DeafToCancel(), stage.DoneWanted),
-		part("always-aborts", "it always aborts", "", alwaysAborts(),
+		part("always-aborts", "it always aborts", "", through(alwaysAborts),
 			sim.ReadWriteAbort, stage.NonTriviality),
-		part("aborts-without-reason", "it aborts every third time", "", abortsWithoutReason(),
+		part("aborts-without-reason", "it aborts every third time", "", through(abortsWithoutReason),
 			sim.ReadWriteAbort),
-		part("nameless-abort", "an abort names no round", "", namelessAbort(), stage.AbortLegality),
+		part("nameless-abort", "an abort names no round", "", namelessAbort, stage.AbortLegality),
 		part("mute", "it never returns", "", Mute(), stage.NonTriviality, stage.Progress),
-		part("invents-value", "it invents a value", "", inventsValue(), sim.ReadCommit),
-		part("early-bird", "it greets from the constructor", "", earlyBird(), stage.Constructor),
-		part("panics", "a nack takes the process down", "", panics(), stage.NoPanic),
+		part("invents-value", "it invents a value", "", received(inventsValue), sim.ReadCommit),
+		part("early-bird", "it greets from the constructor", "", earlyBird, stage.Constructor),
+		part("panics", "a nack takes the process down", "", received(panics), stage.NoPanic),
 	}
 }
 
@@ -126,7 +126,7 @@ func operations() []Part {
 func seasonal() []Part {
 	forgetful := part("forgetful-copy", "a copy that forgot answers, in Winter's world",
 		"trap 10; Michael et al., Recovering Shared Objects Without Stable Storage, DISC 2017",
-		forgetfulCopy(), sim.ReadWriteCommit, sim.WriteCommit)
+		forgetfulCopy, sim.ReadWriteCommit, sim.WriteCommit)
 	forgetful.Assumptions, forgetful.In = winter(), "winter"
 	stuck := []string{stage.Progress, stage.NonTriviality}
 	all := []Part{forgetful}

@@ -8,18 +8,17 @@ import (
 	"paxon/seasons"
 )
 
+// links are those of the registers.
+type links = retransmit.Net[register.Message]
+
 // sound makes the registers of Fig. 12, which the flaws wrap.
-func sound(
-	h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-) register.Array {
+func sound(h seasons.Host, net links, c register.Config) register.Array {
 	return register.New(net, process.DiskOf[register.Copy](h.Store, 0), c)
 }
 
 // enough makes sound registers with another quorum rule.
 func enough(rule func(reading bool, members, acked int) bool) registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return func(h seasons.Host, net links, c register.Config) register.Array {
 		c.Enough = func(reading bool, members, acked []process.ID) bool {
 			return rule(reading, len(members), len(acked))
 		}
@@ -56,21 +55,13 @@ func chance() registertest.Factory {
 
 // forgetfulCopy has the registers of Fig. 5 in Winter: a process that restarts without its state answers as
 // if it had never promised or written.
-func forgetfulCopy() registertest.Factory {
-	return func(
-		_ seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return register.NewCrashStop(net, c)
-	}
+func forgetfulCopy(_ seasons.Host, net links, c register.Config) register.Array {
+	return register.NewCrashStop(net, c)
 }
 
 // deafToRestarts does not repeat a request that a process had received before it crashed.
-func deafToRestarts() registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return deaf{sound(h, net, c)}
-	}
+func deafToRestarts(h seasons.Host, net links, c register.Config) register.Array {
+	return deaf{sound(h, net, c)}
 }
 
 type deaf struct{ register.Array }

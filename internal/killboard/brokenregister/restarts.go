@@ -3,27 +3,15 @@ package brokenregister
 import (
 	"bytes"
 
-	"paxon/process"
 	"paxon/register"
 	"paxon/register/registertest"
 	"paxon/seasons"
 )
 
 // earlierIncarnation counts an answer to an earlier incarnation for the round of the same number.
-func earlierIncarnation() registertest.Factory {
-	return received(func(h seasons.Host) func(process.ID, register.Message) (register.Message, bool) {
-		return func(_ process.ID, m register.Message) (register.Message, bool) {
-			switch m := m.(type) {
-			case register.AckRead:
-				m.Round.Incarnation = h.Incarnation
-				return m, true
-			case register.AckWrite:
-				m.Round.Incarnation = h.Incarnation
-				return m, true
-			}
-			return m, true
-		}
-	})
+func earlierIncarnation(h seasons.Host, net links, c register.Config) register.Array {
+	reads := edited{sound(h, net, c), on(func(m *register.AckRead) { m.Round.Incarnation = h.Incarnation })}
+	return edited{reads, on(func(m *register.AckWrite) { m.Round.Incarnation = h.Incarnation })}
 }
 
 // unchangedValue stores a value only with the first round that wrote it. It keeps all promises.

@@ -6,7 +6,6 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/registertest"
-	"paxon/retransmit"
 	"paxon/seasons"
 )
 
@@ -15,9 +14,7 @@ type disk = process.Disk[register.Copy]
 
 // stored makes sound registers on flawed stable storage.
 func stored(flaw func(h seasons.Host, d disk) disk) registertest.Factory {
-	return func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return func(h seasons.Host, net links, c register.Config) register.Array {
 		return register.New(net, flaw(h, process.DiskOf[register.Copy](h.Store, 0)), c)
 	}
 }

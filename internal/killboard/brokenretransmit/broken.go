@@ -18,6 +18,15 @@ func Sound(
 	})
 }
 
+// over makes sound links behind a flaw.
+func over(flaw func(process.ID, retransmittest.Links) retransmittest.Links) retransmittest.Factory {
+	return func(
+		net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
+	) retransmittest.Links {
+		return flaw(net.Self(), Sound(net, clock, incarnation))
+	}
+}
+
 // below changes the packets that sound links send. If sent is false, a packet is dropped.
 type below struct {
 	process.Net[retransmit.Packet]
@@ -71,10 +80,8 @@ func neverAcknowledges(
 }
 
 // acknowledgesAnything acknowledges messages that the receiver has rejected. They never come again.
-func acknowledgesAnything(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return above{Sound(net, clock, incarnation), func(receive handler) handler {
+func acknowledgesAnything(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return above{sound, func(receive handler) handler {
 		return func(from process.ID, m process.Message) bool {
 			receive(from, m)
 			return true
@@ -83,10 +90,8 @@ func acknowledgesAnything(
 }
 
 // invents receives one more message with every tenth, which no process has sent.
-func invents(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return above{Sound(net, clock, incarnation), func(receive handler) handler {
+func invents(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return above{sound, func(receive handler) handler {
 		received := 0
 		return func(from process.ID, m process.Message) bool {
 			if received++; received%10 == 0 {
@@ -98,19 +103,15 @@ func invents(
 }
 
 // misattributes says that all messages come from the process itself.
-func misattributes(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return above{Sound(net, clock, incarnation), func(receive handler) handler {
-		return func(_ process.ID, m process.Message) bool { return receive(net.Self(), m) }
+func misattributes(self process.ID, sound retransmittest.Links) retransmittest.Links {
+	return above{sound, func(receive handler) handler {
+		return func(_ process.ID, m process.Message) bool { return receive(self, m) }
 	}}
 }
 
 // ignoresCancel goes on sending cancelled messages (trap 7).
-func ignoresCancel(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return uncancelled{Sound(net, clock, incarnation)}
+func ignoresCancel(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return uncancelled{sound}
 }
 
 type uncancelled struct{ retransmittest.Links }
@@ -118,10 +119,8 @@ type uncancelled struct{ retransmittest.Links }
 func (uncancelled) Cancel(retransmit.Ticket) {}
 
 // repeats receives duplicates.
-func repeats(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return &repeating{Links: Sound(net, clock, incarnation)}
+func repeats(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return &repeating{Links: sound}
 }
 
 type repeating struct {
@@ -155,10 +154,8 @@ func sameIncarnation(
 }
 
 // hidesRestarts does not report that another process has restarted.
-func hidesRestarts(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return discreet{Sound(net, clock, incarnation)}
+func hidesRestarts(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return discreet{sound}
 }
 
 type discreet struct{ retransmittest.Links }
@@ -168,11 +165,8 @@ func (d discreet) Deliver(receive handler, _ func(p process.ID)) {
 }
 
 // Hasty delivers a message that a process sends to itself before Send has returned.
-func Hasty(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	h := &hasty{Links: Sound(net, clock, incarnation), self: net.Self()}
-	return h
+func Hasty(self process.ID, sound retransmittest.Links) retransmittest.Links {
+	return &hasty{Links: sound, self: self}
 }
 
 type hasty struct {
@@ -207,10 +201,8 @@ func Greets(
 }
 
 // OnlyStubborn drops plain sends.
-func OnlyStubborn(
-	net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-) retransmittest.Links {
-	return onlyStubborn{Sound(net, clock, incarnation)}
+func OnlyStubborn(_ process.ID, sound retransmittest.Links) retransmittest.Links {
+	return onlyStubborn{sound}
 }
 
 type onlyStubborn struct{ retransmittest.Links }

@@ -3,6 +3,7 @@ package brokensurvey
 import (
 	"time"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/leader"
 	"paxon/process"
 	"paxon/register"
@@ -40,8 +41,8 @@ func forgotten(v *seasons.Variant) {
 }
 
 func fromGrant(v *seasons.Variant) {
-	onPart(v, func(
-		h seasons.Host, net retransmit.Net[lease.Message], sound constructor[lease.Message],
+	*v = flawed.OnPart(*v, func(
+		h seasons.Host, net retransmit.Net[lease.Message], sound flawed.NewPart[lease.Message],
 	) seasons.Receiver[lease.Message] {
 		clock, _ := h.Clock.(process.Monotonic) // Other hosts get no grant.
 		return tap[lease.Message]{sound(h, net), func(m lease.Message) lease.Message {
@@ -77,8 +78,8 @@ func (h hasty) Undecided() (register.Instance, bool) {
 }
 
 func endsOnHint(v *seasons.Variant) {
-	onPart(v, func(
-		h seasons.Host, net retransmit.Net[lease.Message], sound constructor[lease.Message],
+	*v = flawed.OnPart(*v, func(
+		h seasons.Host, net retransmit.Net[lease.Message], sound flawed.NewPart[lease.Message],
 	) seasons.Receiver[lease.Message] {
 		return &suspicious{Receiver: sound(h, net), suspects: h.Suspects}
 	})
@@ -107,8 +108,8 @@ func (s *suspicious) Turn() {
 }
 
 func keptAfterRelease(v *seasons.Variant) {
-	onPart(v, func(
-		h seasons.Host, net retransmit.Net[lease.Message], sound constructor[lease.Message],
+	*v = flawed.OnPart(*v, func(
+		h seasons.Host, net retransmit.Net[lease.Message], sound flawed.NewPart[lease.Message],
 	) seasons.Receiver[lease.Message] {
 		k := seasons.Meet[keeper](h)
 		k.Receiver, k.net, k.host = sound(h, net), net, h

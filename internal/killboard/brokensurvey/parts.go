@@ -1,9 +1,8 @@
 package brokensurvey
 
 import (
-	"slices"
-
 	"paxon/conformance"
+	"paxon/internal/killboard/flawed"
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
 	"paxon/process"
@@ -69,26 +68,11 @@ func part(name, broken, source, sound string, change func(v *seasons.Variant)) P
 	return Part{flaw, sound, v}
 }
 
-// constructor is that of an OwnPart.
-type constructor[M any] = func(h seasons.Host, net retransmit.Net[M]) seasons.Receiver[M]
-
-// onPart wraps the constructor of the part with the messages M.
-func onPart[M any](
-	v *seasons.Variant, wrap func(seasons.Host, retransmit.Net[M], constructor[M]) seasons.Receiver[M],
-) {
-	v.Own = slices.Clone(v.Own)
-	for i, own := range v.Own {
-		if o, is := own.(seasons.OwnPart[M]); is {
-			sound := o.New
-			o.New = func(h seasons.Host, n retransmit.Net[M]) seasons.Receiver[M] { return wrap(h, n, sound) }
-			v.Own[i] = o
-		}
-	}
-}
-
 // onHost changes the host that the part with the messages M gets.
 func onHost[M any](v *seasons.Variant, change func(h *seasons.Host)) {
-	onPart(v, func(h seasons.Host, net retransmit.Net[M], sound constructor[M]) seasons.Receiver[M] {
+	*v = flawed.OnPart(*v, func(
+		h seasons.Host, net retransmit.Net[M], sound flawed.NewPart[M],
+	) seasons.Receiver[M] {
 		change(&h)
 		return sound(h, net)
 	})

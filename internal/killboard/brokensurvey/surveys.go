@@ -3,6 +3,7 @@ package brokensurvey
 import (
 	"time"
 
+	"paxon/internal/killboard/flawed"
 	"paxon/leader"
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
@@ -19,7 +20,7 @@ type (
 )
 
 func confirmsLeader(v *seasons.Variant) {
-	onPart(v, func(h seasons.Host, net links, sound constructor[survey.Message]) receiver {
+	*v = flawed.OnPart(*v, func(h seasons.Host, net links, sound flawed.NewPart[survey.Message]) receiver {
 		f := seasons.Meet[follower](h)
 		f.receiver, f.net = sound(h, net), net
 		return f
@@ -90,7 +91,7 @@ func (h historian) Survey(from register.Instance, done func(register.Held)) {
 }
 
 func staleAnswers(v *seasons.Variant) {
-	onPart(v, func(h seasons.Host, net links, sound constructor[survey.Message]) receiver {
+	*v = flawed.OnPart(*v, func(h seasons.Host, net links, sound flawed.NewPart[survey.Message]) receiver {
 		n := &numbering{links: net}
 		return tap[survey.Message]{sound(h, n), n.renumber}
 	})

@@ -117,9 +117,7 @@ func deliveredAgain() seasons.Variant {
 		parts.Consensus = noting{proposing{parts.Consensus, func(
 			l register.Instance, sound propose,
 		) propose {
-			return func(
-				k register.Round, v register.Value, done func(register.Value, bool, register.Round),
-			) {
+			return func(k register.Round, v register.Value, done proposed) {
 				sound(k, v, func(decision register.Value, ok bool, higher register.Round) {
 					if ok {
 						raw[l] = decision
@@ -159,9 +157,7 @@ func deliveredBeforeDecided() seasons.Variant {
 		parts.Consensus = proposing{parts.Consensus, func(
 			_ register.Instance, sound propose,
 		) propose {
-			return func(
-				k register.Round, v register.Value, done func(register.Value, bool, register.Round),
-			) {
+			return func(k register.Round, v register.Value, done proposed) {
 				sound(k, v, func(register.Value, bool, register.Round) {})
 				clock.After(time.Microsecond, func() { done(v, true, register.Round{}) })
 			}
@@ -170,9 +166,7 @@ func deliveredBeforeDecided() seasons.Variant {
 }
 
 func forgottenBeforeDurable() seasons.Variant {
-	return onRegisters(seasons.Paxos(), func(
-		_ seasons.Host, r register.Array, _ register.Config,
-	) register.Array {
+	return onRegisters(seasons.Paxos(), func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 		return hasty{r}
 	})
 }

@@ -37,18 +37,16 @@ func (l *provenLinks) Receive(from process.ID, m proven.Message) (accepted bool)
 
 func (l *provenLinks) Restarted(p process.ID) { l.inner.Restarted(p) }
 
-// onProvenLinks changes the links of a variant whose only part of its own is that of the season byzantine.
+// onProvenLinks changes the links of the season byzantine.
 func onProvenLinks(v seasons.Variant, change func(l *provenLinks)) seasons.Variant {
-	part := v.Own[0].(seasons.OwnPart[proven.Message]) //nolint:forcetypeassert // See above.
-	sound := part.New
-	part.New = func(h seasons.Host, net retransmit.Net[proven.Message]) seasons.Receiver[proven.Message] {
+	return OnPart(v, func(
+		h seasons.Host, net retransmit.Net[proven.Message], sound NewPart[proven.Message],
+	) seasons.Receiver[proven.Message] {
 		l := &provenLinks{Net: net, parts: byzantine.Of(h)}
 		l.inner = sound(h, l)
 		change(l)
 		return l
-	}
-	v.Own = []seasons.Own{part}
-	return v
+	})
 }
 
 // waived stands for a signature that a flawed process does without.

@@ -1,8 +1,6 @@
 package flawed
 
 import (
-	"slices"
-
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -21,23 +19,17 @@ func ofChain() []Composition {
 
 // gotIsAnAck hands each GOT to the registers too. The copy may refuse that WRITE, or lose it in a crash.
 func gotIsAnAck() seasons.Variant {
-	v := chain.Season().Apply(seasons.Paxos())
-	own, _ := v.Own[0].(seasons.OwnPart[chain.Message])
-	part, registers := own.New, v.Registers
-	own.New = func(h seasons.Host, net retransmit.Net[chain.Message]) seasons.Receiver[chain.Message] {
+	v := OnPart(chain.Season().Apply(seasons.Paxos()), func(
+		h seasons.Host, net retransmit.Net[chain.Message], sound NewPart[chain.Message],
+	) seasons.Receiver[chain.Message] {
 		c := seasons.Meet[receipts](h)
-		c.Receiver = part(h, net)
+		c.Receiver = sound(h, net)
 		return c
-	}
-	v.Own = slices.Replace(slices.Clone(v.Own), 0, 1, seasons.Own(own))
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], config register.Config,
-	) register.Array {
-		c := seasons.Meet[receipts](h)
-		c.registers = registers(h, net, config)
-		return c.registers
-	}
-	return v
+	})
+	return onRegisters(v, func(h seasons.Host, r register.Array, _ registerNet) register.Array {
+		seasons.Meet[receipts](h).registers = r
+		return r
+	})
 }
 
 type receipts struct {

@@ -1,6 +1,8 @@
 package flawed
 
 import (
+	"slices"
+
 	"paxon/consensus"
 	"paxon/process"
 	"paxon/register"
@@ -9,31 +11,37 @@ import (
 	"paxon/tob"
 )
 
+// registerNet is the links of the registers.
+type registerNet = retransmit.Net[register.Message]
+
 // Each of the functions that follow changes one constructor of a variant.
 
-// configured changes what the registers of a variant are told to do.
-func configured(
-	v seasons.Variant, change func(self process.ID, c *register.Config),
+// beforeRegisters changes what the registers of a variant are built from.
+func beforeRegisters(
+	v seasons.Variant, change func(h *seasons.Host, self process.ID, c *register.Config),
 ) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		change(net.Self(), &c)
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
+		change(&h, net.Self(), &c)
 		return sound(h, net, c)
 	}
 	return v
 }
 
+// configured changes what the registers of a variant are told to do.
+func configured(
+	v seasons.Variant, change func(self process.ID, c *register.Config),
+) seasons.Variant {
+	return beforeRegisters(v, func(_ *seasons.Host, self process.ID, c *register.Config) { change(self, c) })
+}
+
 // onRegisters wraps the registers of a variant.
 func onRegisters(
-	v seasons.Variant, wrap func(h seasons.Host, r register.Array, c register.Config) register.Array,
+	v seasons.Variant, wrap func(h seasons.Host, r register.Array, net registerNet) register.Array,
 ) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return wrap(h, sound(h, net, c), c)
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
+		return wrap(h, sound(h, net, c), net)
 	}
 	return v
 }
@@ -52,13 +60,7 @@ func onConsensus(
 
 // onStore changes the stable storage of registers and broadcast.
 func onStore(v seasons.Variant, change func(h seasons.Host) process.Store) seasons.Variant {
-	registers := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		h.Store = change(h)
-		return registers(h, net, c)
-	}
+	v = beforeRegisters(v, func(h *seasons.Host, _ process.ID, _ *register.Config) { h.Store = change(*h) })
 	return onBroadcast(v, func(h *seasons.Host, _ *tob.Parts) { h.Store = change(*h) })
 }
 
@@ -74,10 +76,38 @@ func onBroadcast(
 	return v
 }
 
-// propose is Propose of consensus.Consensus.
-type propose = func(
-	k register.Round, v register.Value,
-	done func(decision register.Value, ok bool, higher register.Round),
+// NewPart is the constructor of a seasons.OwnPart.
+type NewPart[M any] = func(h seasons.Host, net retransmit.Net[M]) seasons.Receiver[M]
+
+// OnPart wraps the constructor of the part whose messages are of type M.
+func OnPart[M any](
+	v seasons.Variant, wrap func(seasons.Host, retransmit.Net[M], NewPart[M]) seasons.Receiver[M],
+) seasons.Variant {
+	v.Own = slices.Clone(v.Own)
+	for i, own := range v.Own {
+		if part, is := own.(seasons.OwnPart[M]); is {
+			sound := part.New
+			part.New = func(h seasons.Host, net retransmit.Net[M]) seasons.Receiver[M] {
+				return wrap(h, net, sound)
+			}
+			v.Own[i] = part
+		}
+	}
+	return v
+}
+
+// onOwn changes the capabilities of the part whose messages are of type M.
+func onOwn[M any](v seasons.Variant, change func(h *seasons.Host, net *retransmit.Net[M])) seasons.Variant {
+	return OnPart(v, func(h seasons.Host, net retransmit.Net[M], sound NewPart[M]) seasons.Receiver[M] {
+		change(&h, &net)
+		return sound(h, net)
+	})
+}
+
+// propose is Propose of consensus.Consensus, and proposed is its callback.
+type (
+	propose  = func(k register.Round, v register.Value, done proposed)
+	proposed = func(decision register.Value, ok bool, higher register.Round)
 )
 
 // proposing has the proposes of consensus go through a function.
@@ -96,10 +126,7 @@ type proposingInstance struct {
 	propose propose
 }
 
-func (c proposingInstance) Propose(
-	k register.Round, v register.Value,
-	done func(decision register.Value, ok bool, higher register.Round),
-) {
+func (c proposingInstance) Propose(k register.Round, v register.Value, done proposed) {
 	c.propose(k, v, done)
 }
 

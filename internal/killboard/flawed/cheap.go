@@ -8,7 +8,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/cheap"
 	"paxon/sim"
@@ -40,7 +39,7 @@ func ofCheap() []Composition {
 	}, {
 		Flaw: flaw("cheap-stays-a-member", "the quorum shrinks, and the demoted process still counts in it",
 			"traps K2 and Q8", safety()),
-		Variant:   withAcceptors(sound, staysAMember),
+		Variant:   reconfigured(sound, staysAMember),
 		Processes: 5, Narrow: apart, Seeds: 1500,
 	}, {
 		Flaw: flaw("cheap-adds-early", "a learner returns as soon as the leader hears it", "trap K3",
@@ -95,36 +94,18 @@ func rivalAfterRestart(v seasons.Variant) *sim.Violation {
 	return c.end()
 }
 
-// withAcceptors changes the configuration of the registers, by the configurations of the broadcast.
-func withAcceptors(
-	v seasons.Variant, change func(of *tob.Configurations, c *register.Config),
-) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		if h.Configurations != nil { // A suite builds the registers alone.
-			change(h.Configurations, &c)
-		}
-		return sound(h, net, c)
-	}
-	return v
-}
-
 // demotesAtOnce sends all decisions with their values. Otherwise SA1 would fall first, and hide the harm.
 func demotesAtOnce(v seasons.Variant) seasons.Variant {
 	v = onBroadcast(v, func(_ *seasons.Host, parts *tob.Parts) { parts.SendValues = true })
-	return withAcceptors(v, func(of *tob.Configurations, c *register.Config) {
-		c.Members = func(register.Instance) []process.ID { return of.Latest().Acceptors() }
+	return reconfigured(v, func(h seasons.Host, c *register.Config) {
+		c.Members = func(register.Instance) []process.ID { return h.Configurations.Latest().Acceptors() }
 	})
 }
 
 // forAuxiliaries gives only the auxiliaries the registers of another variant.
 func forAuxiliaries(v, other seasons.Variant) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
 		if cheap.Auxiliary(net.Self()) {
 			return other.Registers(h, net, c)
 		}
@@ -134,7 +115,8 @@ func forAuxiliaries(v, other seasons.Variant) seasons.Variant {
 }
 
 // staysAMember takes the size of a quorum from the configuration, and counts the answers of all processes.
-func staysAMember(of *tob.Configurations, c *register.Config) {
+func staysAMember(h seasons.Host, c *register.Config) {
+	of := h.Configurations
 	c.Members = func(register.Instance) []process.ID { return of.All() }
 	c.Enough = func(_ bool, _, acked []process.ID) bool { return len(acked) >= len(of.Current().Members) }
 }
@@ -146,7 +128,7 @@ type insisting struct {
 }
 
 func (i *insisting) through(_ register.Instance, sound propose) propose {
-	return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+	return func(k register.Round, v register.Value, done proposed) {
 		if c, is := members.ParseConfiguration(v); is {
 			i.wanted = c
 		}
@@ -206,12 +188,5 @@ func onHeard(
 
 // neverIdle hides the roles from the proposer, which then ranks the acceptors by their numbers.
 func neverIdle(v seasons.Variant) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		h.Roles = nil
-		return sound(h, net, c)
-	}
-	return v
+	return beforeRegisters(v, func(h *seasons.Host, _ process.ID, _ *register.Config) { h.Roles = nil })
 }

@@ -42,7 +42,7 @@ func ofFall() []Composition {
 	}
 }
 
-func generously(_ seasons.Host, r register.Array, _ register.Config) register.Array {
+func generously(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 	return generous{r}
 }
 
@@ -56,9 +56,7 @@ func (permitted) Permitted() bool { return true }
 
 // fastMinority has registers that take one answer to a write of round 0 for enough.
 func fastMinority(v seasons.Variant) seasons.Variant {
-	return onRegisters(v, func(
-		h seasons.Host, r register.Array, _ register.Config,
-	) register.Array {
+	return onRegisters(v, func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		return hurried{r, h}
 	})
 }
@@ -83,9 +81,7 @@ func (a hurried) Receive(from process.ID, m register.Message) bool {
 // fastAsFirst sends fast writes in round n+1 of the paper, which is the first regular one of p1. Fig. 20
 // compares the fast round, and only stores n+1. So it needs a longer run to fail than this part.
 func fastAsFirst(v seasons.Variant) seasons.Variant {
-	return onRegisters(v, func(
-		_ seasons.Host, r register.Array, _ register.Config,
-	) register.Array {
+	return onRegisters(v, func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 		return firstRound{r}
 	})
 }

@@ -189,7 +189,7 @@ func fastByReference(v seasons.Variant) seasons.Variant {
 
 func keepsRound() seasons.Variant {
 	return fast.Season(fast.Uncoordinated).Apply(onRegisters(seasons.Paxos(),
-		func(_ seasons.Host, r register.Array, _ register.Config) register.Array {
+		func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 			copies, _ := r.(register.Voter)
 			return stayingVoter{copies}
 		}))

@@ -32,16 +32,12 @@ func tapped(recovery generalized.Recovery, wrap func(t *tap) tapper) seasons.Var
 }
 
 func withTap(v seasons.Variant, wrap func(t *tap) tapper) seasons.Variant {
-	own := v.Own[0].(seasons.OwnPart[generalized.Message]) //nolint:forcetypeassert // Its only part.
-	sound := own.New
-	own.New = func(h seasons.Host, net historyNet) historyPart {
+	return OnPart(v, func(h seasons.Host, net historyNet, sound NewPart[generalized.Message]) historyPart {
 		t := &tap{historyNet: net}
 		wrapped := wrap(t)
 		t.historyPart = sound(h, wrapped)
 		return wrapped
-	}
-	v.Own = []seasons.Own{own}
-	return v
+	})
 }
 
 // unpromised answers PREPARE with the vote that its acceptor has sent. The acceptor goes on appending.

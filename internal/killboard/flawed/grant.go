@@ -6,7 +6,6 @@ import (
 
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/grant"
 	"paxon/seasons/slots"
@@ -106,16 +105,11 @@ func (r loadsFirst) Store(region int, key uint64, b register.Copy, done func(reg
 
 // anew gives the first incarnations one half of each region, and all later ones the other half.
 func anew(v seasons.Variant) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return beforeRegisters(v, func(h *seasons.Host, _ process.ID, _ *register.Config) {
 		if h.Memory != nil {
 			h.Memory = halfRegions{h.Memory, min(uint64(h.Incarnation)-1, 1) * h.Memory.Size() / 2}
 		}
-		return sound(h, net, c)
-	}
-	return v
+	})
 }
 
 type halfRegions struct {

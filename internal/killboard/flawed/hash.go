@@ -34,7 +34,7 @@ func ofHash() []Composition {
 		Flaw: flaw("hash-replaces-value", "an acceptor overwrites a value with the hash of that value",
 			"trap Q11", safety()),
 		Variant: hash.Season().Apply(onRegisters(seasons.Paxos(),
-			func(_ seasons.Host, r register.Array, _ register.Config) register.Array {
+			func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 				return hiddenValues{r}
 			})),
 		Sound: "hash", Seeds: 300,
@@ -44,7 +44,7 @@ func ofHash() []Composition {
 // hashMisread changes the messages that the registers of season hash receive.
 func hashMisread(change func(m register.Message) register.Message) seasons.Variant {
 	v := compose(hash.Season())
-	return onRegisters(v, func(_ seasons.Host, r register.Array, _ register.Config) register.Array {
+	return onRegisters(v, func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 		return misreadVotes{r, change}
 	})
 }

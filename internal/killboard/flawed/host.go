@@ -61,9 +61,7 @@ func withAnnex(records ...process.Record) seasons.Variant {
 
 // onDisk gives a variant the plain registers on another disk.
 func onDisk(v seasons.Variant, disk func(h seasons.Host) process.Disk[register.Copy]) seasons.Variant {
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
 		return register.New(net, disk(h), c)
 	}
 	return v
@@ -125,7 +123,7 @@ type quietTime struct{ Until time.Duration }
 
 func timeStored() seasons.Variant {
 	return onRegisters(withAnnex(quietTime{}), func(
-		h seasons.Host, r register.Array, _ register.Config,
+		h seasons.Host, r register.Array, _ registerNet,
 	) register.Array {
 		clock, tells := h.Clock.(process.Monotonic)
 		if !tells {
@@ -153,9 +151,7 @@ func (a quietAcceptor) Receive(from process.ID, m register.Message) bool {
 }
 
 func storedLate() seasons.Variant {
-	return onRegisters(seasons.Paxos(), func(
-		h seasons.Host, r register.Array, _ register.Config,
-	) register.Array {
+	return onRegisters(seasons.Paxos(), func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		return &lazyAcceptor{Array: r, disk: seasons.CopiesOf[register.Copy](h)}
 	})
 }
@@ -179,7 +175,7 @@ func (a *lazyAcceptor) Receive(from process.ID, m register.Message) bool {
 }
 
 func messageChanged() seasons.Variant {
-	return onRegisters(withAnnex(), func(h seasons.Host, r register.Array, _ register.Config) register.Array {
+	return onRegisters(withAnnex(), func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		net := seasons.Meet[annex](h).net
 		h.Clock.After(h.Options.Omega.Timeout, func() {
 			sent := []int{0}

@@ -9,7 +9,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/multi"
@@ -93,16 +92,11 @@ func ofMembers() []Composition {
 
 // reconfigured is configured for a change that needs the configurations. Suites of single parts have none.
 func reconfigured(v seasons.Variant, change func(h seasons.Host, c *register.Config)) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return beforeRegisters(v, func(h *seasons.Host, _ process.ID, c *register.Config) {
 		if h.Configurations != nil {
-			change(h, &c)
+			change(*h, c)
 		}
-		return sound(h, net, c)
-	}
-	return v
+	})
 }
 
 // withMembers is plain Paxos with another rule for the members of an instance.
@@ -114,7 +108,7 @@ func withMembers(rule func(c *tob.Configurations, l register.Instance) []process
 
 func forgetRetired(_ *seasons.Host, parts *tob.Parts) {
 	parts.Consensus = proposing{parts.Consensus, func(_ register.Instance, sound propose) propose {
-		return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+		return func(k register.Round, v register.Value, done proposed) {
 			if c, is := members.ParseConfiguration(v); is {
 				c.Retired = nil
 				v = c.Batch()
@@ -131,7 +125,7 @@ func anyWindow() seasons.Variant {
 	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
 		p := &permissive{permitted: map[register.Instance]bool{}}
 		p.Array = proposing{sound(h, r, c), func(l register.Instance, sound propose) propose {
-			return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+			return func(k register.Round, v register.Value, done proposed) {
 				delete(p.permitted, l)
 				sound(k, v, func(decision register.Value, ok bool, higher register.Round) {
 					if ok && r.At(l).Permitted() {
@@ -186,7 +180,7 @@ func onlyCurrent(r process.Record) process.Record {
 func awaitTraffic(h seasons.Host, a consensus.Array, _ register.Array) consensus.Array {
 	var held []func()
 	return proposing{a, func(l register.Instance, sound propose) propose {
-		return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+		return func(k register.Round, v register.Value, done proposed) {
 			held = append(held, func() {
 				if _, next := h.History.Bounds(); l >= next {
 					sound(k, v, done)

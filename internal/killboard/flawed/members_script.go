@@ -41,6 +41,7 @@ func decides(m process.Message, l register.Instance) bool {
 
 // rivalry is a calm run without heartbeats, in which a script appoints the leaders.
 type rivalry struct {
+	calm
 	world   *sim.World
 	monitor *sim.Monitor
 	leaders []process.ID // By the process that believes in them.
@@ -102,9 +103,6 @@ func (s *rivalry) Message(from, to process.ID, packet retransmit.Packet) []time.
 	}
 	return []time.Duration{sim.Calm}
 }
-
-func (*rivalry) Disk(process.ID) time.Duration { return sim.Calm }
-func (*rivalry) Survives(process.ID, int) int  { return 0 }
 
 type appointed struct{ leader *process.ID }
 

@@ -2,7 +2,6 @@ package flawed
 
 import (
 	"math"
-	"slices"
 	"time"
 
 	"paxon/consensus"
@@ -134,20 +133,13 @@ func (s hastyStore) Put(space process.Space, key uint64, r process.Record, done 
 // order.
 func implying(v seasons.Variant, ordered bool) seasons.Variant {
 	sound := v
-	v.Own = slices.Clone(v.Own)
-	for i, own := range v.Own {
-		if part, is := own.(seasons.OwnPart[mencius.Message]); is {
-			build := part.New
-			part.New = func(
-				h seasons.Host, net retransmit.Net[mencius.Message],
-			) seasons.Receiver[mencius.Message] {
-				r := seasons.Meet[implier](h)
-				r.Receiver, r.ordered = build(h, net), ordered
-				return r
-			}
-			v.Own[i] = part
-		}
-	}
+	v = OnPart(v, func(
+		h seasons.Host, net retransmit.Net[mencius.Message], build NewPart[mencius.Message],
+	) seasons.Receiver[mencius.Message] {
+		r := seasons.Meet[implier](h)
+		r.Receiver, r.ordered = build(h, net), ordered
+		return r
+	})
 	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
 		s := &seasons.Meet[implier](h).suggestions
 		*s = suggestions{sound.Consensus(h, r, c), 1, map[register.Instance]bool{}}

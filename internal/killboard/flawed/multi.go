@@ -51,30 +51,18 @@ func ofReadAll() []Composition {
 
 type suffixNet = retransmit.Net[register.SuffixMessage]
 
-// onConfig changes the configuration of the registers with the help of their host.
-func onConfig(v seasons.Variant, change func(h seasons.Host, c *register.Config)) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		change(h, &c)
-		return sound(h, net, c)
-	}
-	return v
-}
-
 // promiseMoves binds only the copies that the last READALL has asked for.
 func promiseMoves() seasons.Variant {
-	v := multi.Season().Apply(onConfig(seasons.Paxos(), func(h seasons.Host, c *register.Config) {
-		promised, last := c.Promised, seasons.Meet[lastPromise](h)
+	v := beforeRegisters(seasons.Paxos(), func(h *seasons.Host, _ process.ID, c *register.Config) {
+		promised, last := c.Promised, seasons.Meet[lastPromise](*h)
 		c.Promised = func(l register.Instance) register.Round {
 			if l < last.from {
 				return register.Round{}
 			}
 			return promised(l)
 		}
-	}))
-	return onOwn(v, func(h *seasons.Host, net *suffixNet) {
+	})
+	return onOwn(multi.Season().Apply(v), func(h *seasons.Host, net *suffixNet) {
 		last := seasons.Meet[lastPromise](*h)
 		last.suffixNet, *net = *net, last
 	})
@@ -121,7 +109,7 @@ func hideBallot(_ *seasons.Host, parts *tob.Parts) {
 	ballot := parts.Ballot
 	parts.Ballot, parts.SendValues = nil, true
 	parts.Consensus = proposing{parts.Consensus, func(_ register.Instance, sound propose) propose {
-		return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+		return func(k register.Round, v register.Value, done proposed) {
 			const above = 100 // No retry reaches this number by counting, so no round is used twice.
 			if k.Number == 1 {
 				k.Number = max(ballot().Number, above)

@@ -6,7 +6,6 @@ import (
 	"paxon/consensus"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -69,9 +68,7 @@ func roundsRestart(v seasons.Variant) seasons.Variant {
 		_ seasons.Host, a consensus.Array, _ register.Array,
 	) consensus.Array {
 		return proposing{a, func(_ register.Instance, sound propose) propose {
-			return func(
-				k register.Round, v register.Value, done func(register.Value, bool, register.Round),
-			) {
+			return func(k register.Round, v register.Value, done proposed) {
 				k.Incarnation = 1
 				sound(k, v, done)
 			}
@@ -126,9 +123,7 @@ func readIgnored() seasons.Variant {
 		_ seasons.Host, a consensus.Array, r register.Array,
 	) consensus.Array {
 		return proposing{a, func(l register.Instance, _ propose) propose {
-			return func(
-				k register.Round, v register.Value, done func(register.Value, bool, register.Round),
-			) {
+			return func(k register.Round, v register.Value, done proposed) {
 				r.At(l).Read(k, func(_ register.Value, ok bool, higher register.Round) {
 					if !ok {
 						done(nil, false, higher)
@@ -157,19 +152,15 @@ func (a credulous) Accepted(l register.Instance, _ register.Round) (register.Val
 
 func promiseWithoutDecided() seasons.Variant {
 	v := seasons.Paxos()
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return &cut{sound(h, net, c), net, 1}
-	}
-	return v
+	return onRegisters(v, func(_ seasons.Host, r register.Array, net registerNet) register.Array {
+		return &cut{r, net, 1}
+	})
 }
 
 // cut is registers whose copies answer as empty ones where the decision is known.
 type cut struct {
 	register.Array
-	net  retransmit.Net[register.Message]
+	net  registerNet
 	next register.Instance
 }
 
@@ -195,9 +186,7 @@ func (a *cut) Receive(from process.ID, m register.Message) bool {
 }
 
 func ownCopyNotForced() seasons.Variant {
-	return onRegisters(seasons.Paxos(), func(
-		h seasons.Host, r register.Array, _ register.Config,
-	) register.Array {
+	return onRegisters(seasons.Paxos(), func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		return confident{r, h}
 	})
 }

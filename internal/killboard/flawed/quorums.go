@@ -1,9 +1,9 @@
 package flawed
 
 import (
+	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/quorums"
@@ -62,12 +62,7 @@ func uncheckedQuorums(s quorum.System, others ...seasons.Season) seasons.Variant
 
 // withQuorums gives the registers of each incarnation quorums of their own.
 func withQuorums(v seasons.Variant, system func(h seasons.Host) quorum.System) seasons.Variant {
-	registers := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		c.Enough = system(h).Classic
-		return registers(h, net, c)
-	}
-	return v
+	return beforeRegisters(v, func(h *seasons.Host, _ process.ID, c *register.Config) {
+		c.Enough = system(*h).Classic
+	})
 }

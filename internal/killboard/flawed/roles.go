@@ -6,7 +6,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/roles"
 	"paxon/sim"
@@ -66,7 +65,7 @@ func withRoles(cast string, change func(seasons.Variant) seasons.Variant, c Comp
 type responder struct{ tob *tob.TOB }
 
 func (r *responder) through(l register.Instance, sound propose) propose {
-	return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+	return func(k register.Round, v register.Value, done proposed) {
 		sound(k, v, func(decision register.Value, ok bool, higher register.Round) {
 			if next := r.tob.Next(); ok && l > next {
 				r.tob.Roles.Net.Send(1, tob.Response{Next: next, Receipts: tob.Receipts(l, decision)})
@@ -110,8 +109,9 @@ func renumbers(v seasons.Variant) seasons.Variant {
 // blank registers acknowledge every request for an instance that they have forgotten.
 type blank struct {
 	register.Array
-	net   retransmit.Net[register.Message]
+	net   registerNet
 	floor register.Instance
+	hides bool // The sound registers do not get such a request.
 }
 
 func (b *blank) Forget(below register.Instance) {
@@ -120,23 +120,24 @@ func (b *blank) Forget(below register.Instance) {
 }
 
 func (b *blank) Receive(from process.ID, m register.Message) bool {
+	var answer register.Message
 	if r, ok := m.(register.Read); ok && r.Instance < b.floor {
-		b.net.Send(from, register.AckRead{Instance: r.Instance, Round: r.Round})
+		answer = register.AckRead{Instance: r.Instance, Round: r.Round}
 	}
 	if w, ok := m.(register.Write); ok && w.Instance < b.floor {
-		b.net.Send(from, register.AckWrite{Instance: w.Instance, Round: w.Round})
+		answer = register.AckWrite{Instance: w.Instance, Round: w.Round}
 	}
-	return b.Array.Receive(from, m)
+	if answer == nil {
+		return b.Array.Receive(from, m)
+	}
+	b.net.Send(from, answer)
+	return b.hides || b.Array.Receive(from, m)
 }
 
 func answersAsNew(v seasons.Variant) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return &blank{Array: sound(h, net, c), net: net}
-	}
-	return v
+	return onRegisters(v, func(_ seasons.Host, r register.Array, net registerNet) register.Array {
+		return &blank{Array: r, net: net}
+	})
 }
 
 func losesFloor(v seasons.Variant) seasons.Variant {

@@ -5,7 +5,6 @@ import (
 
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/summer"
@@ -42,9 +41,7 @@ func ofSummer() []Composition {
 		func(d disks, self process.ID) disks { return ignorant{d, self} })
 
 	blindly := plain
-	blindly.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	blindly.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
 		return summer.NewRegisters(net.Self(), h.Disks, c)
 	}
 	return append(all, Composition{
@@ -66,17 +63,12 @@ func ofSummer() []Composition {
 
 // disksAtOnce gives all instances that are not delivered the disks of the latest configuration.
 func disksAtOnce(v seasons.Variant) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		r := sound(h, net, c)
+	return onRegisters(v, func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		if h.Configurations != nil {
 			r.(*summer.Registers).Follow(latestDisks{h.Configurations}) //nolint:forcetypeassert // Built so.
 		}
 		return r
-	}
-	return v
+	})
 }
 
 type latestDisks struct{ *tob.Configurations }
@@ -88,14 +80,9 @@ func (h latestDisks) Current() tob.Configuration {
 }
 
 func showing(v seasons.Variant, show func(d disks, self process.ID) disks) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		h.Disks = show(h.Disks, net.Self())
-		return sound(h, net, c)
-	}
-	return v
+	return beforeRegisters(v, func(h *seasons.Host, self process.ID, _ *register.Config) {
+		h.Disks = show(h.Disks, self)
+	})
 }
 
 // place is a key on a disk.

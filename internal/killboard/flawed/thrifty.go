@@ -7,7 +7,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/spare"
 	"paxon/seasons/thrifty"
@@ -35,14 +34,9 @@ func neverWidens() seasons.Variant {
 		return struct{ omega.Part }{omega.New(n, h.Clock, h.Incarnation, c, k)}
 	}
 	v = thrifty.Season().Apply(v)
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	return beforeRegisters(v, func(h *seasons.Host, _ process.ID, _ *register.Config) {
 		h.Clock = stillClock{}
-		return sound(h, net, c)
-	}
-	return v
+	})
 }
 
 type stillClock struct{}

@@ -3,7 +3,6 @@ package flawed
 import (
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/told"
 	"paxon/sim"
@@ -24,7 +23,7 @@ func ofTold() []Composition {
 
 func tellsAccepted() seasons.Variant {
 	v := compose(told.Season())
-	v = onRegisters(v, func(h seasons.Host, r register.Array, _ register.Config) register.Array {
+	v = onRegisters(v, func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		a := seasons.Meet[rashTeller](h)
 		a.Array = r
 		return a
@@ -49,35 +48,7 @@ func (a *rashTeller) Receive(from process.ID, m register.Message) bool {
 
 func erasedAnswersEmpty() seasons.Variant {
 	v := compose(told.Season())
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		return &erasedCopies{Array: sound(h, net, c), net: net}
-	}
-	return v
-}
-
-// erasedCopies acknowledges all requests for forgotten instances.
-type erasedCopies struct {
-	register.Array
-	net   process.Net[register.Message]
-	floor register.Instance
-}
-
-func (a *erasedCopies) Forget(below register.Instance) {
-	a.floor = below
-	a.Array.Forget(below)
-}
-
-func (a *erasedCopies) Receive(from process.ID, m register.Message) bool {
-	if r, ok := m.(register.Read); ok && r.Instance < a.floor {
-		a.net.Send(from, register.AckRead{Instance: r.Instance, Round: r.Round})
-		return true
-	}
-	if w, ok := m.(register.Write); ok && w.Instance < a.floor {
-		a.net.Send(from, register.AckWrite{Instance: w.Instance, Round: w.Round})
-		return true
-	}
-	return a.Array.Receive(from, m)
+	return onRegisters(v, func(_ seasons.Host, r register.Array, net registerNet) register.Array {
+		return &blank{Array: r, net: net, hides: true}
+	})
 }

@@ -39,21 +39,17 @@ func ofTwoVotes() []Composition {
 // writingEarly also sends each WRITE by the plain send, which is never held back.
 func writingEarly(v seasons.Variant) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
 		return sound(h, earlyWrites{net}, c)
 	}
 	return v
 }
 
-type earlyWrites struct {
-	retransmit.Net[register.Message]
-}
+type earlyWrites struct{ registerNet }
 
 func (n earlyWrites) SSend(to process.ID, m register.Message) retransmit.Ticket {
 	if _, is := m.(register.Write); is && to != n.Self() {
 		n.Send(to, m)
 	}
-	return n.Net.SSend(to, m)
+	return n.registerNet.SSend(to, m)
 }

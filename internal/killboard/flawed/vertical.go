@@ -2,7 +2,6 @@ package flawed
 
 import (
 	"bytes"
-	"slices"
 	"time"
 
 	"paxon/consensus"
@@ -71,22 +70,6 @@ func ofVertical() []Composition {
 		all[i].Sound = sound.Name
 	}
 	return all
-}
-
-// onOwn changes the capabilities of the part whose messages are of type M.
-func onOwn[M any](v seasons.Variant, change func(h *seasons.Host, net *retransmit.Net[M])) seasons.Variant {
-	v.Own = slices.Clone(v.Own)
-	for i, own := range v.Own {
-		if part, is := own.(seasons.OwnPart[M]); is {
-			sound := part.New
-			part.New = func(h seasons.Host, net retransmit.Net[M]) seasons.Receiver[M] {
-				change(&h, &net)
-				return sound(h, net)
-			}
-			v.Own[i] = part
-		}
-	}
-	return v
 }
 
 // sending changes the messages of type M as they leave.

@@ -54,18 +54,13 @@ func (hearVote) Restarted(process.ID) {}
 
 // onVotes puts a function before the learner of each incarnation.
 func onVotes(v seasons.Variant, before func(h seasons.Host, r *votes.Learner) hearVote) seasons.Variant {
-	v.Own = slices.Clone(v.Own)
-	for i, own := range v.Own {
-		if sound, ok := own.(seasons.OwnPart[votes.Vote]); ok {
-			part := sound
-			part.New = func(h seasons.Host, net retransmit.Net[votes.Vote]) seasons.Receiver[votes.Vote] {
-				sound.New(h, net)
-				return before(h, voting.Of(h).Learner)
-			}
-			v.Own[i] = part
-		}
-	}
-	return onRegisters(v, func(h seasons.Host, r register.Array, _ register.Config) register.Array {
+	v = OnPart(v, func(
+		h seasons.Host, net retransmit.Net[votes.Vote], sound NewPart[votes.Vote],
+	) seasons.Receiver[votes.Vote] {
+		sound(h, net)
+		return before(h, voting.Of(h).Learner)
+	})
+	return onRegisters(v, func(h seasons.Host, r register.Array, _ registerNet) register.Array {
 		seasons.Meet[voterCopies](h).Array = r
 		return r
 	})
@@ -110,7 +105,7 @@ func voteCountsTwice(v seasons.Variant) seasons.Variant {
 }
 
 func lastAnswerWins(v seasons.Variant) seasons.Variant {
-	return onRegisters(v, func(_ seasons.Host, r register.Array, _ register.Config) register.Array {
+	return onRegisters(v, func(_ seasons.Host, r register.Array, _ registerNet) register.Array {
 		return &byArrival{Array: r}
 	})
 }

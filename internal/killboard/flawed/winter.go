@@ -7,7 +7,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/winter"
 	"paxon/sim"
@@ -109,19 +108,14 @@ func (l orSelf) Leader() (process.ID, bool) {
 
 // reviving is Winter with another rule for the instances in which a restarted process answers.
 func reviving(answers func(h seasons.Host, l register.Instance) bool) seasons.Variant {
-	v := seasons.Paxos()
-	copies := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	v := beforeRegisters(seasons.Paxos(), func(h *seasons.Host, _ process.ID, c *register.Config) {
 		if sound := c.Revived; sound != nil {
 			c.Revived = func(l register.Instance) (revived, known bool) {
 				_, known = sound(l)
-				return answers(h, l), known
+				return answers(*h, l), known
 			}
 		}
-		return copies(h, net, c)
-	}
+	})
 	return winter.Season(winter.Most).Apply(v)
 }
 
@@ -133,22 +127,17 @@ func narrow(c *sim.Config) {
 
 // nacks has copies of later incarnations behave as if their rounds were infinite.
 func nacks(v seasons.Variant) seasons.Variant {
-	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		r := sound(h, net, c)
+	return onRegisters(v, func(h seasons.Host, r register.Array, net registerNet) register.Array {
 		if h.Incarnation == 1 {
 			return r
 		}
 		return infinite{r, net}
-	}
-	return v
+	})
 }
 
 type infinite struct {
 	register.Array
-	net retransmit.Net[register.Message]
+	net registerNet
 }
 
 func (a infinite) Receive(from process.ID, m register.Message) bool {
@@ -170,9 +159,7 @@ func (a infinite) Receive(from process.ID, m register.Message) bool {
 
 func recount(v seasons.Variant) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
+	v.Registers = func(h seasons.Host, net registerNet, c register.Config) register.Array {
 		r := &recounting{operations: map[register.Instance]*recounted{}}
 		r.Array = sound(h, recountingNet{net, r}, c)
 		return r

@@ -59,7 +59,7 @@ func TestEachFailureReplays(t *testing.T) {
 	assertReplays(t, "progress", conformance.Seeds, whole(leaderless))
 	assertReplays(t, "broadcast", conformance.Script, whole(brokentob.SpeaksTooSoon(seasons.Paxos())))
 	assertReplays(t, "omega", conformance.Script, func(a conformance.Assumptions) error {
-		return omegatest.Check(brokenomega.BeatsTooSoon(brokenomega.Sound), a)
+		return omegatest.Check(brokenomega.BeatsTooSoon, a)
 	})
 	assertReplays(t, "links", conformance.Script, func(a conformance.Assumptions) error {
 		return retransmittest.Check(brokenretransmit.Greets, a)
