@@ -103,10 +103,10 @@ func storm(f Factory, a conformance.Assumptions, seed uint64, trace *sim.Trace) 
 		c.unsettle(s, a)
 	}
 	c.healed()
-	if c.settle(); c.property == Leadership && len(c.incorrect) > 0 {
-		c.detail += "; some restart for ever, as the paper's model allows (Assumptions.Unstable)"
+	if c.settle(); c.Fault != nil && c.Fault.Property == Leadership && len(c.incorrect) > 0 {
+		c.Fault.Detail += "; some restart for ever, as the paper's model allows (Assumptions.Unstable)"
 	}
-	return c.failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
+	return c.Failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
 }
 
 // unsettle makes processes crash and recover for ever: as many as the assumptions allow, so that the

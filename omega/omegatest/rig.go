@@ -117,13 +117,6 @@ func (*rig) Properties() (always, eventually []string) {
 	return []string{Progress, Silent}, []string{Leadership}
 }
 
-func (r *rig) Violations() []sim.Violation {
-	if r.property == "" {
-		return nil
-	}
-	return []sim.Violation{{Property: r.property, Detail: r.detail}}
-}
-
 func (r *rig) Owed() []sim.Violation {
 	if r.common != 0 && r.world.Now()-r.since >= Stretch {
 		return nil

@@ -108,7 +108,7 @@ func (of plan) model(f Factory, seen map[string]bool) explore.Model {
 			for _, met := range probed.met {
 				seen[met] = true
 			}
-			return probed.fault
+			return probed.Fault
 		},
 	}
 }
@@ -141,7 +141,7 @@ type probe struct {
 	rejects   bool                // The next message is rejected.
 	calling   bool                // A call of Send or SSend has not returned.
 	met       []string            // The demands that this run has met.
-	fault     *sim.Violation      // The first failure.
+	suite.First
 }
 
 func newProbe(f Factory, h *explore.Host) *probe {
@@ -154,12 +154,6 @@ func newProbe(f Factory, h *explore.Host) *probe {
 	links.Deliver(p.receive, func(process.ID) { p.restarted = true })
 	p.links = links
 	return p
-}
-
-func (p *probe) fail(property, format string, args ...any) {
-	if p.fault == nil {
-		p.fault = &sim.Violation{Property: property, Detail: fmt.Sprintf(format, args...)}
-	}
 }
 
 func (p *probe) meets(demand string) {
@@ -176,11 +170,11 @@ func (p *probe) All() []process.ID { return p.net.All() }
 // Send is process.Net.
 func (p *probe) Send(to process.ID, packet retransmit.Packet) {
 	if p.links == nil {
-		p.fail(Silent, "the constructor of %v sends a packet to %v", p.self, to)
+		p.Fail(Silent, "the constructor of %v sends a packet to %v", p.self, to)
 	}
 	if name, ok := packet.Body.(string); ok {
 		if p.cancelled[name] {
-			p.fail(Cancel, "%s is sent after Cancel", name)
+			p.Fail(Cancel, "%s is sent after Cancel", name)
 		}
 		if p.sent[name] {
 			p.meets(Delivery)
@@ -216,13 +210,13 @@ func (p *probe) receive(from process.ID, body process.Message) bool {
 	i, again := slices.BinarySearch(p.accepted, name)
 	switch {
 	case p.calling:
-		p.fail(Asynchronous, "%v receives %v before Send or SSend has returned", p.self, body)
+		p.Fail(Asynchronous, "%v receives %v before Send or SSend has returned", p.self, body)
 	case !slices.Contains([]string{"a", "b", "c", "d"}, name):
-		p.fail(NoCreation, "%v receives %v from %v, but no process has sent it", p.self, body, from)
+		p.Fail(NoCreation, "%v receives %v from %v, but no process has sent it", p.self, body, from)
 	case from != 1 || p.self != to:
-		p.fail(NoCreation, "%v receives %s from %v, but p1 has sent it to %v", p.self, name, from, to)
+		p.Fail(NoCreation, "%v receives %s from %v, but p1 has sent it to %v", p.self, name, from, to)
 	case again && name < "c":
-		p.fail(Duplication, "%v receives %s twice", p.self, name)
+		p.Fail(Duplication, "%v receives %s twice", p.self, name)
 	case p.rejects && from != p.self:
 		p.rejects = false
 		return false
@@ -246,10 +240,10 @@ func (p *probe) Turn() {
 		switch {
 		case !sent:
 		case p.cancelled[name] && p.links.Waits(ticket):
-			p.fail(Cancel, "%s still waits after Cancel", name)
+			p.Fail(Cancel, "%s still waits after Cancel", name)
 		case p.cancelled[name] || p.links.Waits(ticket):
 		case !p.known[name]:
-			p.fail(Delivery, "%s does not wait any more, although p2 has not received it", name)
+			p.Fail(Delivery, "%s does not wait any more, although p2 has not received it", name)
 		default:
 			p.meets(Bounded)
 		}
@@ -259,7 +253,7 @@ func (p *probe) Turn() {
 	}
 	p.meets(Restarted)
 	if p.highest < 2 {
-		p.fail(Restarted, "restarted is called at %v before a packet of the restarted process has arrived",
+		p.Fail(Restarted, "restarted is called at %v before a packet of the restarted process has arrived",
 			p.self)
 	}
 }

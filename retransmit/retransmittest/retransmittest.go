@@ -116,5 +116,5 @@ func storm(f Factory, a conformance.Assumptions, seed uint64, trace *sim.Trace) 
 	}
 	s.Run()
 	c.finish()
-	return c.failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
+	return c.Failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
 }

@@ -68,13 +68,6 @@ func (rig) Properties() (always, eventually []string) {
 	return []string{Duplication, NoCreation, Cancel, Asynchronous, Silent}, []string{Delivery, Bounded}
 }
 
-func (r rig) Violations() []sim.Violation {
-	if r.property == "" {
-		return nil
-	}
-	return []sim.Violation{{Property: r.property, Detail: r.detail}}
-}
-
 func (r rig) Owed() []sim.Violation {
 	trial := rig{&cluster{world: r.world, messages: r.messages}} // Its failure does not count.
 	for _, m := range r.order {

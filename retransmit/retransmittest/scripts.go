@@ -42,7 +42,7 @@ func (s script) run(f Factory, a conformance.Assumptions) *conformance.Failure {
 	}
 	s.tell(c)
 	c.finish()
-	return c.failure(conformance.Script, s.name)
+	return c.Failure(conformance.Script, s.name)
 }
 
 // everyone makes all processes send and s-send to all, themselves included.
@@ -56,7 +56,7 @@ func everyone(c *cluster) {
 	c.world.Until(c.world.Now() + Bound)
 	for _, m := range c.order {
 		if !m.stubborn && len(m.accepted) == 0 {
-			c.fail(NonTriviality, "plain send of %s: it does not arrive at %v, although no packet was lost",
+			c.Fail(NonTriviality, "plain send of %s: it does not arrive at %v, although no packet was lost",
 				m.name, m.to)
 		}
 	}
@@ -71,7 +71,7 @@ func reject(c *cluster) {
 	c.world.Until(c.world.Now() + time.Second)
 	for _, m := range c.order {
 		if !m.sender.links.Waits(m.ticket) {
-			c.fail(Delivery, "%s does not wait any more, although %v has rejected it", m.name, m.to)
+			c.Fail(Delivery, "%s does not wait any more, although %v has rejected it", m.name, m.to)
 		}
 	}
 }
