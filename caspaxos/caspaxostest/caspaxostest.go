@@ -1,6 +1,7 @@
 package caspaxostest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"testing"
@@ -37,9 +38,7 @@ func logged(report *conformance.Report, f Factory) Factory {
 }
 
 func suite(f Factory, a conformance.Assumptions) *conformance.Report {
-	if a.Seeds == 0 {
-		a.Seeds = Seeds
-	}
+	a.Seeds = cmp.Or(a.Seeds, Seeds)
 	report := layers.NewReport(a)
 	f = logged(report, f)
 	if report.Begin(conformance.Script) {
@@ -47,11 +46,7 @@ func suite(f Factory, a conformance.Assumptions) *conformance.Report {
 			if report.Over() {
 				break
 			}
-			report.Tried(1)
-			for _, failure := range script.run(f) {
-				report.Tried(-1)
-				report.Add(failure)
-			}
+			addRun(report, script.run(f))
 		}
 	}
 	if report.Begin(conformance.Exhaustive) {
@@ -59,15 +54,10 @@ func suite(f Factory, a conformance.Assumptions) *conformance.Report {
 	}
 	if report.Begin(conformance.Seeds) {
 		for n := uint64(0); n < uint64(a.Seeds) && !report.Over(); n++ {
-			o := Hunt(f, a, a.FirstSeed+n, nil)
-			if len(o.Failures) == 0 {
+			if failures := Hunt(f, a, a.FirstSeed+n, nil).Failures; len(failures) > 0 {
+				addRun(report, failures)
+			} else {
 				report.Add(nil)
-			}
-			for i, failure := range o.Failures {
-				if i > 0 {
-					report.Tried(-1) // All failures are of one run.
-				}
-				report.Add(failure)
 			}
 		}
 	}
@@ -77,6 +67,15 @@ func suite(f Factory, a conformance.Assumptions) *conformance.Report {
 		}))
 	}
 	return report
+}
+
+// addRun counts one run in a report, however many failures it has.
+func addRun(report *conformance.Report, failures []*conformance.Failure) {
+	report.Tried(1)
+	for _, failure := range failures {
+		report.Tried(-1) // Add counts the run again.
+		report.Add(failure)
+	}
 }
 
 // Outcome is what one random run showed.

@@ -183,13 +183,7 @@ func (h *history) one(s shown) bool {
 
 // ended is when the first operation that showed the state was answered, and begun when it was called.
 func (s shown) ended() int64 {
-	end := int64(-1)
-	for _, o := range s.by {
-		if end < 0 || o.answer < end {
-			end = o.answer
-		}
-	}
-	return end
+	return slices.MinFunc(s.by, func(a, b *operation) int { return cmp.Compare(a.answer, b.answer) }).answer
 }
 
 func (s shown) begun() int64 { return s.by[0].call }

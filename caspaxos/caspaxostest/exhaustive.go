@@ -151,12 +151,10 @@ func exhaustive(f Factory, a conformance.Assumptions, report *conformance.Report
 		left := cmp.Or(a.Schedules, mostSchedules)
 		do := func(all ...deviation) (more bool) {
 			failures, _ := t.run(f, a, all...)
-			report.Tried(1)
 			for _, failure := range failures {
 				failure.Layer, failure.Replay = conformance.Exhaustive, fmt.Sprintf("%s, %v", t.name, all)
-				report.Tried(-1)
-				report.Add(failure)
 			}
+			addRun(report, failures)
 			left--
 			return left > 0 && !report.Over()
 		}

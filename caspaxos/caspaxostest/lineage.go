@@ -1,7 +1,9 @@
 package caspaxostest
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -242,10 +244,6 @@ func (l *lineage) unsure() bool {
 }
 
 func (l *lineage) ascending() []*node {
-	var all []*node
-	for _, n := range l.tombstones {
-		all = append(all, n)
-	}
-	slices.SortFunc(all, func(a, b *node) int { return int(a.version) - int(b.version) })
-	return all
+	byVersion := func(a, b *node) int { return cmp.Compare(a.version, b.version) }
+	return slices.SortedFunc(maps.Values(l.tombstones), byVersion)
 }

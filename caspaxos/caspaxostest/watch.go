@@ -1,6 +1,7 @@
 package caspaxostest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -214,10 +215,7 @@ func (w *Watch) See(o sim.Observation) {
 
 func (o *watched) deleting(s Sight) {
 	i, found := slices.BinarySearchFunc(o.deletes, s, func(a, b Sight) int {
-		if a.Version != b.Version {
-			return int(a.Version) - int(b.Version)
-		}
-		return strings.Compare(a.Value, b.Value)
+		return cmp.Or(cmp.Compare(a.Version, b.Version), cmp.Compare(a.Value, b.Value))
 	})
 	if !found {
 		o.deletes = slices.Insert(o.deletes, i, s)

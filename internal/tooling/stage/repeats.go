@@ -81,10 +81,8 @@ func repeatsTooLate(s *Stage, r rivals) {
 // oneValue commits X. That helps neither a lower round with X, nor X in the next instance. There, p replaces
 // an attempt in flight by another one with X.
 func oneValue(s *Stage, r rivals) {
-	s.Attempt(r.p, 1, s.NextRound(r.p, 2))
-	s.Run(nil)
-	s.Attempt(2, 1, s.NextRound(2, 1))
-	s.Run(nil)
+	s.playRound(r.p, 2)
+	s.playRound(2, 1)
 	if s.subject.Instances < 2 {
 		return
 	}

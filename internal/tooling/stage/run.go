@@ -89,13 +89,9 @@ func (s *Stage) eventful() bool {
 // links.
 func (s *Stage) Isolate(inside ...process.ID) {
 	clear(s.cut)
-	in := map[process.ID]bool{}
-	for _, p := range inside {
-		in[p] = true
-	}
 	for _, p := range s.World.All() {
 		for _, q := range s.World.All() {
-			if len(in) > 0 && in[p] != in[q] {
+			if slices.Contains(inside, p) != slices.Contains(inside, q) {
 				s.cut[[2]process.ID{p, q}] = true
 			}
 		}

@@ -28,6 +28,13 @@ func scripts() []Script {
 	}
 }
 
+// playRound begins an attempt of p in the first instance, and lets all follow that can. The number of its
+// round is the last one of p plus by.
+func (s *Stage) playRound(p process.ID, by uint64) {
+	s.Attempt(p, 1, s.NextRound(p, by))
+	s.Run(nil)
+}
+
 func alone(s *Stage) {
 	for _, p := range s.World.All() {
 		s.Commit(p, 1, NonTriviality)
@@ -36,14 +43,10 @@ func alone(s *Stage) {
 
 // figure2 is the paper's example of round-based consensus.
 func figure2(s *Stage) {
-	s.Attempt(2, 1, s.NextRound(2, 2))
-	s.Run(nil)
-	s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(nil)
-	s.Attempt(1, 1, s.NextRound(1, 3))
-	s.Run(nil)
-	s.Attempt(3, 1, s.NextRound(3, 3))
-	s.Run(nil)
+	s.playRound(2, 2)
+	s.playRound(1, 1)
+	s.playRound(1, 3)
+	s.playRound(3, 3)
 }
 
 func race(s *Stage) {
@@ -55,10 +58,8 @@ func race(s *Stage) {
 
 func isolated(s *Stage) {
 	s.Isolate(1)
-	s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(nil)
-	s.Attempt(2, 1, s.NextRound(2, 2))
-	s.Run(nil)
+	s.playRound(1, 1)
+	s.playRound(2, 2)
 }
 
 // lateAnswer delivers the answers to a first round while a second one is in flight.
@@ -66,15 +67,13 @@ func lateAnswer(s *Stage) {
 	for _, p := range s.World.All()[1:] {
 		s.cut[[2]process.ID{p, 1}] = true
 	}
-	s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(nil)
+	s.playRound(1, 1)
 	s.Attempt(1, 1, s.NextRound(1, 3))
 	for _, p := range s.World.All()[1:] {
 		s.cut[[2]process.ID{1, p}] = true
 	}
 	s.Isolate(2, 3)
-	s.Attempt(2, 1, s.NextRound(2, 2))
-	s.Run(nil)
+	s.playRound(2, 2)
 	s.Isolate()
 	s.Run(nil)
 }
@@ -82,13 +81,10 @@ func lateAnswer(s *Stage) {
 // recovery lets p2 and p3 commit a round, and restarts p2. Then p1 tries a lower round with p2 alone.
 func recovery(s *Stage) {
 	s.Isolate(2, 3)
-	s.Attempt(3, 1, s.NextRound(3, 2))
-	s.Run(nil)
-	s.Crash(2)
-	s.Recover(2)
+	s.playRound(3, 2)
+	s.restart(2)
 	s.Isolate(1, 2)
-	s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(nil)
+	s.playRound(1, 1)
 }
 
 func beaten(s *Stage) {
@@ -108,11 +104,7 @@ func sameNumber(s *Stage) {
 	if !s.mayCrash(1) || !s.assumptions.Recovers {
 		return
 	}
-	a := s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(func() bool {
-		now := s.arrivable()
-		return a.Done || len(now) > 0 && isWrite(s.messages[now[0]].body)
-	})
+	s.runUntilWrite(s.Attempt(1, 1, s.NextRound(1, 1)))
 	var held []*message
 	for _, m := range s.messages {
 		if m.to == 3 {
@@ -121,11 +113,9 @@ func sameNumber(s *Stage) {
 		}
 	}
 	s.messages = nil
-	s.Crash(1)
-	s.Recover(1)
+	s.restart(1)
 	s.Isolate(1, 2)
-	s.Attempt(1, 1, s.NextRound(1, 1))
-	s.Run(nil)
+	s.playRound(1, 1)
 	s.Isolate()
 	s.messages = append(held, s.messages...)
 	for range held {
@@ -133,8 +123,7 @@ func sameNumber(s *Stage) {
 	}
 	s.Isolate(2, 3)
 	s.cut[[2]process.ID{2, 3}] = true
-	s.Attempt(3, 1, s.NextRound(3, 2))
-	s.Run(nil)
+	s.playRound(3, 2)
 	s.Isolate(2, 3)
 	s.Run(nil)
 }
@@ -147,11 +136,7 @@ func overtaken(s *Stage) {
 		return
 	}
 	s.Isolate(1, 3)
-	a := s.Attempt(1, 2, s.NextRound(1, 1))
-	s.Run(func() bool {
-		now := s.arrivable()
-		return a.Done || len(now) > 0 && isWrite(s.messages[now[0]].body)
-	})
+	s.runUntilWrite(s.Attempt(1, 2, s.NextRound(1, 1)))
 	s.Isolate(2, 3)
 	s.Attempt(2, 2, s.NextRound(2, 1))
 	s.Run(nil)
@@ -174,11 +159,9 @@ func recount(s *Stage) {
 		s.Run(nil)
 	}
 	s.Isolate(1, 4)
-	s.Attempt(4, 1, s.NextRound(4, 5))
-	s.Run(nil)
+	s.playRound(4, 5)
 	restart(1, []process.ID{2, 3}, 3)
-	s.Attempt(3, 1, s.NextRound(3, 2))
-	s.Run(nil)
+	s.playRound(3, 2)
 	restart(2, []process.ID{4}, 4)
 }
 
@@ -192,18 +175,23 @@ func restartInQuorum(s *Stage) {
 	first, last := s.quorums(s.World.All())
 	q := last[len(last)-1]
 	s.Isolate(1, 2)
-	s.Attempt(1, 1, s.NextRound(1, 2))
-	s.Run(nil)
+	s.playRound(1, 2)
 	s.Isolate(1)
 	s.restart(2)
 	s.Run(nil)
 	s.Isolate(without(first, 2)...)
 	s.Run(nil)
-	s.Attempt(q, 1, s.NextRound(q, 1))
-	s.Run(nil)
+	s.playRound(q, 1)
 }
 
-func isWrite(m process.Message) bool {
-	_, is := m.(register.Write)
-	return is
+// runUntilWrite runs until an attempt has ended, or the next message to arrive is a write.
+func (s *Stage) runUntilWrite(a *Attempt) {
+	s.Run(func() bool {
+		i, found := s.first()
+		if a.Done || !found {
+			return a.Done
+		}
+		_, writes := s.messages[i].body.(register.Write)
+		return writes
+	})
 }

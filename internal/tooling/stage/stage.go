@@ -244,13 +244,7 @@ func (s *Stage) Part(p process.ID) Part { return s.parts[p-1].part }
 
 // up lists the processes that are up.
 func (s *Stage) up() []process.ID {
-	var up []process.ID
-	for _, p := range s.World.All() {
-		if s.IsUp(p) {
-			up = append(up, p)
-		}
-	}
-	return up
+	return slices.DeleteFunc(slices.Clone(s.World.All()), func(p process.ID) bool { return !s.IsUp(p) })
 }
 
 // mayCrash reports whether the assumptions allow a process to crash now.
