@@ -69,3 +69,59 @@ func TestChunksAreThoseOfPebble(t *testing.T) {
 	require.Equal(t, len(sizes), i)
 	require.Equal(t, ours.position(), end)
 }
+
+// readByPebble is readRecords by Pebble's Reader. It returns the records, and the position behind them.
+func readByPebble[T ~uint64](
+	construct func(io.Reader, T) *record.Reader, data []byte, number uint32,
+) (records []string, end int64) {
+	r := construct(bytes.NewReader(data), T(number))
+	for {
+		next, err := r.Next()
+		if err != nil {
+			return records, end
+		}
+		payload, err := io.ReadAll(next)
+		if err != nil {
+			return records, end
+		}
+		records, end = append(records, string(payload)), nextChunk(r.Offset())
+	}
+}
+
+// The segments are cut, torn, overwritten only in part, or read from a later block. The records are short,
+// because Pebble takes long over a wrong checksum of a long one.
+func TestRecordsAreThoseThatPebbleReads(t *testing.T) {
+	rng := rand.New(rand.NewPCG(8, 8))
+	written := func(number uint32) []byte {
+		w := chunkWriter{number: number}
+		for w.position() < 3*blockBytes {
+			w.beginRecord()
+			_, _ = w.Write(patterned(rng.IntN(1<<rng.IntN(10)), byte(w.position())))
+			w.endRecord()
+		}
+		return w.buf[:3*blockBytes]
+	}
+	for round := range 20 {
+		whole, older := written(77), written(75)
+		at := rng.IntN(len(whole))
+		if round%2 == 0 {
+			at = blockBytes - 2*headerBytes + rng.IntN(4*headerBytes)
+		}
+		for name, data := range map[string][]byte{
+			"cut":    whole[:at],
+			"torn":   append(whole[:at:at], make([]byte, len(whole)-at)...),
+			"reused": append(whole[:at:at], older[at:]...),
+			"later":  whole[blockBytes:],
+		} {
+			var got []string
+			end, err := readRecords(bytes.NewReader(data), 77, math.MaxInt64, func(_ int64, p []byte) error {
+				got = append(got, string(p))
+				return nil
+			})
+			require.NoError(t, err)
+			want, wantEnd := readByPebble(record.NewReader, data, 77)
+			require.Equal(t, wantEnd, end, "%s at %d", name, at)
+			require.Equal(t, want, got, "%s at %d", name, at)
+		}
+	}
+}

@@ -14,9 +14,8 @@ type remains struct {
 	offset     int64 // Of that one.
 }
 
-// remainsOf looks for valid chunks at any position behind end. Pebble's Reader finds only chunks that it
-// can reach from the beginning of a later block. With it, damage in the last 32 KiB would pass for a torn
-// end.
+// remainsOf looks for valid chunks at any position behind end. If it only followed chunks from the beginning
+// of each later block, damage in the last 32 KiB would pass for a torn end.
 func remainsOf(r io.ReaderAt, number uint32, end int64) (found remains, err error) {
 	block := make([]byte, blockBytes)
 	var pattern [4]byte

@@ -45,7 +45,7 @@ func TestModulesThatAnImporterLinks(t *testing.T) {
 	all := listed(t)
 	for name, want := range map[string]int{
 		"paxon/tob": 0, "paxon/seasons": 0, "paxon/sim": 0, "paxon/client": 2,
-		"paxon/node": 29, "paxon/machine": 29, "paxon/command/serve": 41,
+		"paxon/node": 21, "paxon/machine": 29, "paxon/command/serve": 41,
 	} {
 		require.Contains(t, all, name)
 		importer, modules := all[name], map[string]bool{}
