@@ -1,4 +1,4 @@
-package teach
+package teach_test
 
 import (
 	"strings"
@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"paxon/seasons/catalog"
+	"paxon/teach/internal/protocols"
 )
 
 // An amendment finds its line by the first words. So a rule that is reworded may lose one in silence.
 func TestEachAmendmentFindsItsLine(t *testing.T) {
 	var heading []string
 	before := "" // The amendments above the present one.
-	for line := range strings.Lines(amendments) {
+	for line := range strings.Lines(protocols.Amendments) {
 		if words, is := strings.CutPrefix(line, "# "); is {
 			heading = strings.Fields(words)
 		}
@@ -22,9 +23,10 @@ func TestEachAmendmentFindsItsLine(t *testing.T) {
 			continue
 		}
 		words := append([]string{"fall"}, heading...) // Leaderless implies Fall.
-		_, text := protocol(lineageByName(strings.Join(heading, "+")))
-		text += electionLines
-		assert.NotEqual(t, amended(text, before, words), amended(text, before+line, words), line)
+		text := protocols.ByLineage()[protocols.LineageByName(strings.Join(heading, "+"))].Lines
+		text += protocols.ElectionLines
+		assert.NotEqual(t, protocols.Amended(text, before, words),
+			protocols.Amended(text, before+line, words), line)
 		before += line
 	}
 }
@@ -39,10 +41,10 @@ func TestASeasonBringsItsSafetyRuleToEachProtocol(t *testing.T) {
 		{"hash", "hash", "has accepted v itself"},
 	} {
 		checked := 0
-		for lineage, p := range protocols() {
+		for lineage, p := range protocols.ByLineage() {
 			name := strings.TrimPrefix(lineage+"+"+c.season, "classic+")
 			_, refused := catalog.ByName(name)
-			text := amended(p.lines, amendments, wordsOfName(name))
+			text := protocols.Amended(p.Lines, protocols.Amendments, protocols.WordsOfName(name))
 			if refused == nil && strings.Contains(text, c.risk) {
 				assert.Contains(t, text, c.rule, name)
 				checked++

@@ -11,15 +11,6 @@ import (
 	"paxon/teach/scene"
 )
 
-// electionLines are the protocol of a run that has only Ω and the election.
-const electionLines = `Detector
-Send heartbeats, with its restarts and whom it hears | start
-After a time-out, stop hearing that process | time-out
-Trust the fit process with the fewest restarts, and then the lowest name | leader
-Election
-Elect the process that its own Ω trusts | leader
-`
-
 // showsDetectors says whether the election is the subject of a run: nothing else runs, or Spring is its only
 // season.
 func (r *Run) showsDetectors() bool {

@@ -37,7 +37,7 @@ type offers interface {
 
 // ruleBook has the rules and the properties of a kind.
 type ruleBook interface {
-	// rules is the protocol of a run, in the form of protocols.go. The text is empty if there is none.
+	// rules is the protocol of a run, in the form of package protocols. The text is empty if there is none.
 	rules(r *Run) (title, text string)
 	// storyRules picks the rules that the run of a story needs.
 	storyRules(r *Run, all []scene.Line) []scene.Line

@@ -11,6 +11,7 @@ import (
 	"paxon/process"
 	"paxon/sim"
 	"paxon/sim/tell"
+	"paxon/teach/internal/protocols"
 	"paxon/teach/scene"
 )
 
@@ -47,16 +48,17 @@ func (plain) rules(r *Run) (title, text string) {
 	if r.subject.Rig != nil || onlyElects && !r.showsDetectors() {
 		return "", ""
 	}
-	title, text = protocol(r.lineage())
+	p := protocols.ByLineage()[r.lineage()]
 	if r.lineage() == "" {
 		broken, _ := flawOf(r.subject.Variant.Name)
-		title, text = protocol(soundLineage(broken))
+		p = protocols.ByLineage()[soundLineage(broken)]
 	}
+	title, text = p.Title, p.Lines
 	if onlyElects {
-		title, text = "Leader election", electionLines
+		title, text = "Leader election", protocols.ElectionLines
 	}
-	if r.setting.Level == sim.LevelRegister && text == classicLines { // No proposer adopts or decides.
-		title, text = "A register", classicCopy
+	if r.setting.Level == sim.LevelRegister && text == protocols.ClassicLines { // Nobody adopts or decides.
+		title, text = "A register", protocols.ClassicCopy
 	}
 	if r.lineage() == "" {
 		title += ", as it should be"

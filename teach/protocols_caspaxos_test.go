@@ -1,4 +1,4 @@
-package teach
+package teach_test
 
 import (
 	"maps"
@@ -8,7 +8,10 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"paxon/internal/killboard/brokencaspaxos"
+	"paxon/teach/internal/protocols"
 )
+
+const linesOfCASPaxos = protocols.ChangeLines + protocols.CollectorLines + protocols.MemberLines
 
 // rulesAgainstMistakes has, for each broken CASPaxos, the words of the panel that rule it out.
 func rulesAgainstMistakes() map[string]string {
@@ -61,7 +64,7 @@ func TestEachMistakeOfCASPaxosBreaksARule(t *testing.T) {
 		gallery = append(gallery, part.Name)
 	}
 	for mistake, words := range rulesAgainstMistakes() {
-		assert.Contains(t, changeLines+collectorLines+memberLines, words, mistake)
+		assert.Contains(t, linesOfCASPaxos, words, mistake)
 		judged = append(judged, mistake)
 	}
 	beyond := slices.Concat(slices.Collect(maps.Values(mistakesBeyondThePanel()))...)
@@ -71,7 +74,7 @@ func TestEachMistakeOfCASPaxosBreaksARule(t *testing.T) {
 // The paper calls a tombstone empty, and a read that skips its WRITE for one lets the deleted value return.
 // A copy that reports only its accepted round to a new epoch lets an old write replace an answered one.
 func TestNoRuleOfCASPaxosHasAnUnsafeReading(t *testing.T) {
-	assert.NotContains(t, changeLines+collectorLines+memberLines, "empty")
-	assert.Contains(t, changeLines, "Only if no copy has reported a state")
-	assert.Contains(t, memberLines, "reports the highest round that it has seen")
+	assert.NotContains(t, linesOfCASPaxos, "empty")
+	assert.Contains(t, protocols.ChangeLines, "Only if no copy has reported a state")
+	assert.Contains(t, protocols.MemberLines, "reports the highest round that it has seen")
 }

@@ -15,6 +15,7 @@ import (
 	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/teach"
+	"paxon/teach/internal/protocols"
 )
 
 func (d *desk) details(key string) string { return fmt.Sprint(d.do("explain", key).Sections) }
@@ -74,7 +75,7 @@ func TestTerms(t *testing.T) {
 	d := open(t, "fall all 3 2", "...", "p1 broadcasts a", "hold READ to p2", "hold READ to p3",
 		"p1 broadcasts b")
 	d.do("onward", "")
-	for term := range maps.Values(teach.Terms()) {
+	for term := range maps.Values(protocols.Terms()) {
 		require.Contains(t, d.details("p1"), term+"]")
 	}
 	d.orders("now DECISION to p2")

@@ -1,27 +1,28 @@
-package teach
-
-// The lines of the protocols, in the paper's words. A line without "|" begins a role. After the "|" come the
-// messages and events by which a line is seen to run. A "!" marks a change to plain Paxos.
+// Package protocols has the lines of the protocols, in the paper's words. A line without "|" begins a role.
+// After the "|" come the messages and events by which it is seen to run. A "!" marks a change to plain Paxos.
 //
 // A student may implement a protocol from its lines. So they have each rule that safety needs, and may leave
 // out what only progress needs. The comments name the traps of docs/traps.md that the lines rule out.
 //
 // "Copy" is never a verb here, because the page can show that word as "acceptor".
+package protocols
+
+// The protocols of total order broadcast, and the rules that they share.
 const (
 	readRule   = "On READ(k), if k is the highest so far: promise k, report value and round | ackREAD\n"
 	writeRules = `On WRITE(k, v), unless it has seen a higher round: accept v in k | ackWRITE VOTE
 Otherwise refuse, with a nack | nackREAD nackWRITE nackREADALL
 `
-	classicCopy = "Copy\n" + readRule + writeRules + fsyncLine
+	ClassicCopy = "Copy\n" + readRule + writeRules + FsyncLine
 	multiCopy   = `Copy
 On READALL(k), if k is the highest so far: promise k for all instances, report values and rounds | ` +
-		"ackREADALL ackREAD\n" + writeRules + fsyncLine
+		"ackREADALL ackREAD\n" + writeRules + FsyncLine
 	fsyncRule  = "Fsync each promise and vote before the answer"
-	fsyncLine  = fsyncRule + " |\n"
-	memoryLine = fsyncRule + ". Not needed here, where a crashed copy stays silent |\n"
+	FsyncLine  = fsyncRule + " |\n"
+	MemoryLine = fsyncRule + ". Not needed here, where a crashed copy stays silent |\n"
 
 	// Trap 1.
-	classicLines = `Proposer
+	ClassicLines = `Proposer
 Pick a round k of its own, never used before | propose
 Send READ(k) to all copies | READ
 Wait for a quorum of ackREADs | receive:ackREAD
@@ -29,7 +30,7 @@ v = the value of the highest round among them, or else its own | return:read
 Send WRITE(k, v) to all copies | WRITE
 Wait for a quorum of ackWRITEs | receive:ackWRITE
 Decide v | return:propose DECISION RESPONSE deliver
-` + classicCopy
+` + ClassicCopy
 
 	// Traps Q8 and Q29.
 	multiLines = `Leader
@@ -52,7 +53,7 @@ Send WRITE(k, v) to all copies | WRITE
 Deliver in order | DECISION deliver
 Copy
 ` + readRule + writeRules + `!Permit the next instance if it has seen no round there, and held no value here |
-` + fsyncLine
+` + FsyncLine
 
 	// Traps K2, Q6 and Q14.
 	cheapLines = `Leader
@@ -88,7 +89,7 @@ A quorum of ackWRITEs decides v | receive:ackWRITE DECISION
 If another owner is ahead, SKIP its own unused instances: each decides a no-op | SKIP CLAIM
 If an owner is suspected, run Paxos in its instances, and propose a no-op | READ READALL
 Deliver in the order of instances | deliver
-` + classicCopy
+` + ClassicCopy
 
 	// Fig. 2 of Ongaro and Ousterhout.
 	raftLines = `Candidate
@@ -151,7 +152,7 @@ Send OFFER(v) to all copies | OFFER
 Copy
 In the fast round, accept the first offer, promise the leader's next round, and tell all | VOTE
 On READ(k) and WRITE(k, v), act as in classic Paxos. Then vote in no fast round | ackREAD ackWRITE
-` + fsyncLine + `Leader
+` + FsyncLine + `Leader
 Open the fast round, the lowest of all, with ANY | ANY
 If the votes collide, take a new classic round k of its own that a quorum has promised | READ propose:leader
 v = a value of the highest round among them: the one that a fast quorum may have accepted, if any | ` +
@@ -170,7 +171,7 @@ Copy
 Add c to the history, and tell all, unless it has promised a higher round | ACCEPTED
 On PREPARE of a round, promise it only if it is the highest so far |
 On START of a new round, not below its promise, take the leader's history instead | ACCEPTED:again
-` + fsyncLine + `Leader
+` + FsyncLine + `Leader
 Ask a quorum to promise a new round of its own, and for its histories | PREPARE PROMISE SEAL
 Of their highest round, take all that a fast quorum may have agreed on, then each history in its order |
 START a fast round with that history | START
@@ -199,17 +200,68 @@ Propose the most frequent value of their highest view | FETCH
 `
 )
 
-func protocol(lineage string) (title, lines string) {
-	p := protocols()[lineage]
-	return p.title, p.lines
-}
+// The lines of CASPaxos for one key, in the same form. They leave out the faster read and the
+// filling of holes, which the page does not run. TestEachMistakeOfCASPaxosBreaksARule holds them against the
+// gallery of broken parts.
+const (
+	ChangeLines = `Proposer, for one function f at a time
+Pick a round k of its own. Its turns only grow, even across a crash. Send READ(k) to all copies | READ
+s = the state of the highest round in a quorum of ackREADs for k | receive:ackREAD return:read
+!Send one WRITE(k, f(s)), even if f(s) = s. Only if no copy has reported a state and f adds none, skip it, ` +
+		`but write a tombstone if f has sent a WRITE before | WRITE skips-write
+Answer after a quorum of ackWRITEs for k | receive:ackWRITE
+!Only then cache the written state as s. The next f needs only a WRITE, in a later turn of k: ` +
+		`no rival's round lies between | uses-cache
+!After a nack, or any other end of an attempt, drop the cache, and begin again with a READ | abort drops-cache
+!A change puts its round into the state as its mark, and keeps the marks of other proposers |
+!If s has the mark of any earlier attempt at f, write s unchanged, and answer that attempt's result | ` +
+		`finds-mark
+!After a crash, give f up, and drop the cache |
+` + ClassicCopy
 
-type titled struct{ title, lines string }
+	CollectorLines = `Collector, each step after all have fsynced the one before
+!If s is a tombstone, write it back in a round t to all copies, not only to a quorum | ADVANCE
+!On ADVANCE, each proposer drops its cache, gets older, and begins again, only in rounds above t: ` +
+		`its floor | receive:ADVANCE ADVANCED
+!If a proposer then has sent a change that it has not answered, the tombstone stays, with its marks |
+!After FORBID, each copy refuses what was sent at a lower age, and while it has no state, all rounds ` +
+		`up to t | FORBID FORBIDDEN YOUNGER
+!On REMOVE, each copy removes the tombstone of t, unless it has seen a higher round | REMOVE REMOVED
+`
 
-// protocols has the protocols by their lineage.
-func protocols() map[string]titled {
-	return map[string]titled{
-		"classic":     {"Paxos", classicLines},
+	MemberLines = `Members
+!Agree on one configuration for each epoch. Copies refuse messages of other epochs, and of all ` +
+		`but their proposers | MEMBERS ackMEMBERS
+!Each quorum for a READ meets each for a WRITE, in its own epoch and in both neighbours |
+!An epoch is in force once its quorums for a READ and for a WRITE have fsynced it | INSTALL INSTALLED
+!Each of them reports the highest round that it has seen. All later epochs use only rounds above these |
+!After that, bring the last chosen state to a quorum for a WRITE. Only then change the quorums again |
+!A newcomer begins with no state, even a former member. A read brings it the state. So does a fetch, ` +
+		`if each former quorum for a WRITE is one with it |
+!A fetch takes the highest state and floor of a quorum for a READ, and fsyncs them unless its own are ` +
+		`higher | PULL PAGE CATCH CAUGHT
+!In a new epoch, proposers drop their caches, and begin again. One that may have been no proposer gives ` +
+		`a sent f up |
+!A new epoch ends each collection and fetch. No collection begins until an epoch after the whole change |
+`
+)
+
+// ElectionLines are the protocol of a run that has only Ω and the election.
+const ElectionLines = `Detector
+Send heartbeats, with its restarts and whom it hears | start
+After a time-out, stop hearing that process | time-out
+Trust the fit process with the fewest restarts, and then the lowest name | leader
+Election
+Elect the process that its own Ω trusts | leader
+`
+
+// Protocol is what the panel shows.
+type Protocol struct{ Title, Lines string }
+
+// ByLineage has the protocols by their lineage.
+func ByLineage() map[string]Protocol {
+	return map[string]Protocol{
+		"classic":     {"Paxos", ClassicLines},
 		"multi":       {"Multi-Paxos", multiLines},
 		"fall":        {"Paxos with permission", fallLines},
 		"cheap":       {"Cheap Paxos", cheapLines},
@@ -222,5 +274,22 @@ func protocols() map[string]titled {
 		"fast":        {"Fast Paxos", fastLines},
 		"generalized": {"Generalized Paxos", generalizedLines},
 		"byzantine":   {"Byzantine Paxos", byzantineLines},
+	}
+}
+
+// Terms are the paper's names of fields, by type and field.
+func Terms() map[string]string {
+	return map[string]string{
+		"register.Registers.copies": "read_i, write_i, v_i",
+		"register.operations.acks":  "the processes that have answered",
+		"retransmit.peer.queue":     "xmitmsg",
+		"omega.Detector.epochs":     "epoch",
+		"omega.Detector.trusted":    "the output of Ω",
+		"omega.other.onList":        "in trustlist",
+		"fall.instances.permitted":  "permission",
+		"tob.figure.pool":           "Received",
+		"tob.figure.next":           "nextBatch",
+		"tob.figure.awaiting":       "AwaitingToBeDelivered",
+		"tob.figure.open":           "the tasks propose_L",
 	}
 }

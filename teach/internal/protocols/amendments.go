@@ -1,15 +1,14 @@
-package teach
+package protocols
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 )
 
-// amendments are the lines in which a variant differs from its protocol. A heading has the words that the
+// Amendments are the lines in which a variant differs from its protocol. A heading has the words that the
 // variant's name must have. Below it, "OLD > NEW" replaces the line that begins with OLD, and "OLD + NEW"
 // adds a line behind that one.
-const amendments = `
+const Amendments = `
 # spring
 Elect the process > Elect the process that a majority of the detectors trust, or else nobody | leader
 # winter
@@ -72,9 +71,9 @@ On n − f equal ACCEPTEDs + If n − f votes differ, vote once more, for the mo
 If n − f votes differ + Count first and second votes apart, and report only the last one |
 `
 
-// amended applies those of a list of amendments that fit the words of a variant to the lines of a protocol.
+// Amended applies those of a list of amendments that fit the words of a variant to the lines of a protocol.
 // The new lines begin with "!".
-func amended(text, list string, words []string) string {
+func Amended(text, list string, words []string) string {
 	applies := false
 	lines := slices.Collect(strings.Lines(text))
 	for line := range strings.Lines(list) {
@@ -104,35 +103,21 @@ func amended(text, list string, words []string) string {
 	return strings.Join(lines, "")
 }
 
-// rules is the text of a protocol with the changes of the run's seasons. If those change no rule, the marks
-// of the protocol itself stay.
-//
-// In a story, Winter beside Fall only keeps fsyncs out of the picture. Its rule then gets no mark.
-func (r *Run) rules(text string, inStory bool) string {
-	words := r.seasons()
-	hidesStorage := inStory && slices.Contains(words, "fall") && slices.Contains(words, "winter")
-	if hidesStorage {
-		words = slices.DeleteFunc(words, func(word string) bool { return word == "winter" })
-	}
-	if hidesStorage || slices.Contains(words, "stop") {
-		text = strings.Replace(text, fsyncLine, memoryLine, 1)
-	}
-	unmarked := strings.ReplaceAll(text, "\n!", "\n")
-	changed := amended(unmarked, amendments, words)
-	if changed == unmarked {
-		return text
-	}
-	return changed
-}
-
-// seasons lists the words in the name of the run's variant, or of the sound one that it breaks.
-func (r *Run) seasons() []string {
-	if broken, ok := flawOf(r.subject.Variant.Name); ok {
-		return wordsOfName(cmp.Or(broken.Sound, broken.Name))
-	}
-	return wordsOfName(r.subject.Variant.Name)
-}
-
-func wordsOfName(name string) []string {
+// WordsOfName splits the name of a variant into the words that headings have.
+func WordsOfName(name string) []string {
 	return strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("+=-", r) })
+}
+
+// LineageByName names the protocol of a variant.
+func LineageByName(name string) string {
+	seasons := WordsOfName(name)
+	for _, known := range []string{
+		"byzantine", "generalized", "fast", "mencius", "cheap", "vertical", "grant", "table", "summer",
+		"raft", "multi", "fall",
+	} {
+		if slices.Contains(seasons, known) {
+			return known
+		}
+	}
+	return "classic"
 }

@@ -1,4 +1,0 @@
-package teach
-
-// Terms is terms, for tests.
-var Terms = terms
