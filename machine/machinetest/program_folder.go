@@ -81,8 +81,8 @@ const (
 	diagramFile = "minimal.svg"
 )
 
-// report leaves the folder of a test's failure in a directory, and returns the message for that test.
-func (f *Failure) report(test, parent string) string {
+// Report leaves the folder of a test's failure in a directory, and returns the message for that test.
+func (f *Failure) Report(test, parent string) string {
 	if f.Mistake == ShowsNothing || f.Mistake == HidesDurable { // No run has failed.
 		return f.Error()
 	}

@@ -48,6 +48,6 @@ func TestAnIncompleteProgramIsRefused(t *testing.T) {
 	} {
 		p := shopping("")
 		change(&p)
-		require.ErrorContains(t, machinetest.Refusal(p), text)
+		require.ErrorContains(t, machinetest.CheckProgram(p), text)
 	}
 }
