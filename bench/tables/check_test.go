@@ -1,16 +1,23 @@
 package tables
 
 import (
+	"slices"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
+// simulatedLatencies runs the simulation once for all tests, which must not change its rows.
+var simulatedLatencies = sync.OnceValues(SimulateLatencies)
+
 func TestClaimsFailForOtherRows(t *testing.T) {
-	rows, err := SimulateLatencies()
+	simulated, err := simulatedLatencies()
 	require.NoError(t, err)
+	rows := slices.Clone(simulated)
 	for i := range rows {
 		if rows[i].Name == "CASPaxos" {
+			rows[i].Cells = slices.Clone(rows[i].Cells)
 			rows[i].Cells[0] = one(60)
 		}
 	}

@@ -36,7 +36,7 @@ func TestEstimates(t *testing.T) {
 // In virtual time a loop takes its round trips and nothing else: a CASPaxos operation one to the
 // nearest, a broadcast one to the leader and one from there, and without Fall one more from there.
 func TestSimulatedLatencies(t *testing.T) {
-	simulated, err := SimulateLatencies()
+	simulated, err := simulatedLatencies()
 	require.NoError(t, err)
 	rows, estimates := cells(simulated), cells(paperEstimates())
 	require.Equal(t, estimates["without a leader"], rows["CASPaxos"])
