@@ -296,7 +296,6 @@ linters:
             - "!${config-path}/machine/machinetest/*.go" # Checks a program's model with Porcupine.
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.
-            - "!${config-path}/internal/harness/closing/*.go" # Only tests, which open each public type.
             - "!${config-path}/internal/harness/comeback/*_test.go" # Reads the log of a leader.
             - "!${config-path}/internal/durable/*.go" # Writes the files of a process.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
@@ -306,7 +305,7 @@ linters:
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
             - "!${config-path}/internal/origin/*.go" # Keeps files, for node and machine.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
-            - "!${config-path}/internal/harness/calls/*.go" # Only tests, which give node a file system.
+            - "!${config-path}/internal/harness/calls/*.go" # Only tests, which open each public type.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/harness/smalldisk/*.go" # A file system for tests of node/storage.
             - "!${config-path}/internal/harness/walk/*.go" # Handles the files of package nodetest.

@@ -1,4 +1,4 @@
-package closing_test
+package calls_test
 
 import (
 	"io/fs"
@@ -18,15 +18,8 @@ import (
 // opener opens a value of a public type, and returns its method Close.
 type opener func(t *testing.T) (closer func() error)
 
-func must[T any](value T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return value
-}
-
-// silent adapts a method Close without a result.
-func silent(closer func()) func() error {
+// errorless adapts a method Close without a result.
+func errorless(closer func()) func() error {
 	return func() error {
 		closer()
 		return nil

@@ -1,4 +1,4 @@
-package closing_test
+package calls_test
 
 import (
 	"io"
@@ -14,7 +14,7 @@ import (
 	"paxon/bench/links"
 	"paxon/client"
 	"paxon/client/clienttest"
-	"paxon/cmd/paxon/cluster"
+	local "paxon/cmd/paxon/cluster"
 	"paxon/command/torture"
 	"paxon/command/torture/journal"
 	"paxon/kv"
@@ -41,34 +41,34 @@ import (
 
 // openers has each public type by its folder and its name.
 var openers = map[string]opener{
-	"bench.BandwidthProber":          openBandwidthProber,
-	"bench.Prober":                   openProber,
-	"bench/links.Links":              openRelays,
-	"client.Client":                  openClient,
-	"client.Quorum":                  openQuorum,
-	"client.Stream":                  openClientStream,
-	"client/clienttest.Cluster":      openFakeCluster,
-	"cmd/paxon/cluster.Input":        openInput,
-	"command/torture.Proxies":        openProxies,
-	"command/torture/journal.Server": openJournal,
-	"kv/commuting.Engine":            openCommuting,
-	"kv/host.Process":                openStore,
-	"kv/ordered.Engine":              openOrdered,
-	"kv/redis.Server":                openRedis,
-	"machine.Follower":               openFollower,
-	"machine.Replica":                openReplica,
-	"machine/image.Store":            openImages,
-	"node.Node":                      openNode,
-	"node.Registers":                 openRegisters,
-	"node.Survivor":                  openSurvivor,
-	"node/api.Server":                openAPI,
-	"node/disks.Disks":               openDisks,
-	"node/link.Links":                openLinks,
-	"node/memory.Set":                openSet,
-	"node/rows.Watched":              openWatched,
-	"node/storage.Stopped":           openStopped,
-	"node/storage.Storage":           openStorage,
-	"node/stream.Stream":             openStream,
+	"bench.BandwidthProber":          closableBandwidthProber,
+	"bench.Prober":                   closableProber,
+	"bench/links.Links":              closableRelays,
+	"client.Client":                  closableClient,
+	"client.Quorum":                  closableQuorum,
+	"client.Stream":                  closableClientStream,
+	"client/clienttest.Cluster":      closableFakeCluster,
+	"cmd/paxon/cluster.Input":        closableInput,
+	"command/torture.Proxies":        closableProxies,
+	"command/torture/journal.Server": closableJournal,
+	"kv/commuting.Engine":            closableCommuting,
+	"kv/host.Process":                closableStore,
+	"kv/ordered.Engine":              closableOrdered,
+	"kv/redis.Server":                closableRedis,
+	"machine.Follower":               closableFollower,
+	"machine.Replica":                closableReplica,
+	"machine/image.Store":            closableImages,
+	"node.Node":                      closableNode,
+	"node.Registers":                 closableRegisters,
+	"node.Survivor":                  closableSurvivor,
+	"node/api.Server":                closableAPI,
+	"node/disks.Disks":               closableDisks,
+	"node/link.Links":                closableLinks,
+	"node/memory.Set":                closableSet,
+	"node/rows.Watched":              closableWatched,
+	"node/storage.Stopped":           closableStopped,
+	"node/storage.Storage":           closableStorage,
+	"node/stream.Stream":             closableStream,
 }
 
 const (
@@ -102,12 +102,12 @@ func stopped(t *testing.T) string {
 
 type idle struct{ machine.Machine }
 
-func openNode(t *testing.T) func() error {
+func closableNode(t *testing.T) func() error {
 	t.Helper()
 	return must(node.Open(alone(t))).Close
 }
 
-func openRegisters(t *testing.T) func() error {
+func closableRegisters(t *testing.T) func() error {
 	t.Helper()
 	c := alone(t)
 	return must(node.OpenRegisters(node.RegistersConfig{
@@ -115,23 +115,23 @@ func openRegisters(t *testing.T) func() error {
 	})).Close
 }
 
-func openSurvivor(t *testing.T) func() error {
+func closableSurvivor(t *testing.T) func() error {
 	t.Helper()
 	return must(node.OpenSurvivor(stopped(t), storage.Options{})).Close
 }
 
-func openStopped(t *testing.T) func() error {
+func closableStopped(t *testing.T) func() error {
 	t.Helper()
 	return must(storage.OpenStopped(stopped(t), storage.Options{})).Close
 }
 
-func openStorage(t *testing.T) func() error {
+func closableStorage(t *testing.T) func() error {
 	t.Helper()
 	c := alone(t)
 	return must(storage.Open(c.Dir, storage.Identity{Cluster: name, Process: 1}, c.Storage)).Close
 }
 
-func openAPI(t *testing.T) func() error {
+func closableAPI(t *testing.T) func() error {
 	t.Helper()
 	n := must(node.Open(alone(t)))
 	server := api.Serve(n, must(api.Listen(anywhere)))
@@ -139,15 +139,15 @@ func openAPI(t *testing.T) func() error {
 	return func() error { return server.Close(t.Context()) }
 }
 
-func openLinks(*testing.T) func() error {
-	return silent(must(link.Listen(link.Config{
+func closableLinks(*testing.T) func() error {
+	return errorless(must(link.Listen(link.Config{
 		Self: 1, Incarnation: 1, Cluster: name, Listen: anywhere, Log: quiet(),
 		Codec: must(wire.New(wire.Vmihailenco)), Receive: func(process.ID, []retransmit.Packet) {},
 		Connected: func(process.ID) {},
 	})).Close)
 }
 
-func openDisks(t *testing.T) func() error {
+func closableDisks(t *testing.T) func() error {
 	t.Helper()
 	paths := []string{t.TempDir()}
 	must(0, disks.Format(name, paths))
@@ -158,7 +158,7 @@ func openDisks(t *testing.T) func() error {
 		Post:   func(func()) bool { return false },
 		Report: func(int, string, error) {},
 	}))
-	return silent(func() { d.Close(time.Minute) })
+	return errorless(func() { d.Close(time.Minute) })
 }
 
 func mapped(t *testing.T) *memory.Set {
@@ -169,13 +169,13 @@ func mapped(t *testing.T) *memory.Set {
 	return must(memory.Open(c))
 }
 
-func openSet(t *testing.T) func() error {
+func closableSet(t *testing.T) func() error {
 	t.Helper()
 	return mapped(t).Close
 }
 
 // The second call comes after the set is unmapped, as it does from a deferred Close.
-func openWatched(t *testing.T) func() error {
+func closableWatched(t *testing.T) func() error {
 	t.Helper()
 	set := mapped(t)
 	watched := must(rows.New(set, 1)).Watching(func(func()) bool { return false })
@@ -186,38 +186,38 @@ func openWatched(t *testing.T) func() error {
 	}
 }
 
-func openStream(t *testing.T) func() error {
+func closableStream(t *testing.T) func() error {
 	t.Helper()
 	dir := t.TempDir()
 	must(0, stream.Format(dir, 1, rows.MinRing))
 	return must(stream.Open(stream.Config{Dir: dir, Processes: 1, Process: 1})).Close
 }
 
-func openReplica(t *testing.T) func() error {
+func closableReplica(t *testing.T) func() error {
 	t.Helper()
 	return must(machine.Open(machine.Config{Node: alone(t)}, idle{})).Close
 }
 
-func openFollower(t *testing.T) func() error {
+func closableFollower(t *testing.T) func() error {
 	t.Helper()
 	return must(machine.Follow(machine.Config{Node: alone(t)}, idle{})).Close
 }
 
-func openImages(*testing.T) func() error {
-	return silent(must(image.Open(vfs.NewMem(), "images", image.Options{Cluster: name})).Close)
+func closableImages(*testing.T) func() error {
+	return errorless(must(image.Open(vfs.NewMem(), "images", image.Options{Cluster: name})).Close)
 }
 
-func openOrdered(t *testing.T) func() error {
+func closableOrdered(t *testing.T) func() error {
 	t.Helper()
 	return must(ordered.Open(machine.Config{Node: alone(t)})).Close
 }
 
-func openCommuting(t *testing.T) func() error {
+func closableCommuting(t *testing.T) func() error {
 	t.Helper()
 	return must(commuting.Open(alone(t), generalized.TwoRoundTrips)).Close
 }
 
-func openStore(t *testing.T) func() error {
+func closableStore(t *testing.T) func() error {
 	t.Helper()
 	c := alone(t)
 	return must(host.Open(host.Config{
@@ -226,7 +226,7 @@ func openStore(t *testing.T) func() error {
 	})).Close
 }
 
-func openRedis(t *testing.T) func() error {
+func closableRedis(t *testing.T) func() error {
 	t.Helper()
 	c := redis.Config{Address: anywhere, Engine: kvtest.NewMemory(), Logger: quiet()}
 	c.Expiry = kv.NewExpiry(c.Engine, time.Second, c.Logger)
@@ -234,10 +234,10 @@ func openRedis(t *testing.T) func() error {
 	return func() error { return server.Close(t.Context()) }
 }
 
-func openFakeCluster(*testing.T) func() error {
+func closableFakeCluster(*testing.T) func() error {
 	c := clienttest.New()
 	c.Start(1)
-	return silent(c.Close)
+	return errorless(c.Close)
 }
 
 // connected returns a client that has talked to a member.
@@ -250,43 +250,43 @@ func connected(t *testing.T) *client.Client {
 	return c
 }
 
-func openClient(t *testing.T) func() error {
+func closableClient(t *testing.T) func() error {
 	t.Helper()
-	return silent(connected(t).Close)
+	return errorless(connected(t).Close)
 }
 
-func openQuorum(t *testing.T) func() error {
+func closableQuorum(t *testing.T) func() error {
 	t.Helper()
-	return silent(must(client.NewQuorum([]*client.Client{connected(t)}, 0, nil)).Close)
+	return errorless(must(client.NewQuorum([]*client.Client{connected(t)}, 0, nil)).Close)
 }
 
-func openClientStream(t *testing.T) func() error {
+func closableClientStream(t *testing.T) func() error {
 	t.Helper()
 	c := connected(t)
-	return silent(must(c.Stream(t.Context(), must(c.NewClient(t.Context())))).Close)
+	return errorless(must(c.Stream(t.Context(), must(c.NewClient(t.Context())))).Close)
 }
 
-func openProber(t *testing.T) func() error {
+func closableProber(t *testing.T) func() error {
 	t.Helper()
 	return must(bench.NewProber(t.TempDir(), 128)).Close
 }
 
-func openBandwidthProber(t *testing.T) func() error {
+func closableBandwidthProber(t *testing.T) func() error {
 	t.Helper()
 	return must(bench.NewBandwidthProber(t.TempDir(), 1)).Close
 }
 
-func openInput(*testing.T) func() error {
-	in := must(cluster.OpenInput(nil, strings.NewReader("a\nb\n")))
+func closableInput(*testing.T) func() error {
+	in := must(local.OpenInput(nil, strings.NewReader("a\nb\n")))
 	must(in.Next())
 	return in.Close
 }
 
-func openJournal(t *testing.T) func() error {
+func closableJournal(t *testing.T) func() error {
 	t.Helper()
 	return must(journal.Open(alone(t), journal.Durable, false)).Close
 }
 
-func openProxies(*testing.T) func() error { return silent(torture.NewProxies().Close) }
+func closableProxies(*testing.T) func() error { return errorless(torture.NewProxies().Close) }
 
-func openRelays(*testing.T) func() error { return silent(links.New().Close) }
+func closableRelays(*testing.T) func() error { return errorless(links.New().Close) }

@@ -1,3 +1,0 @@
-package closing_test
-
-import _ "paxon/internal/harness/lazygc"
