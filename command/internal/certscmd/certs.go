@@ -51,7 +51,7 @@ func Run(o Options, processes []string, out io.Writer) error {
 			return err
 		}
 	}
-	ca, err := secure.OpenAuthority(o.files("ca"))
+	ca, err := secure.OpenAuthority(o.Files("ca"))
 	if err != nil {
 		return fmt.Errorf("the CA in %s: %w", o.Dir, err)
 	}
@@ -72,8 +72,8 @@ func Run(o Options, processes []string, out io.Writer) error {
 
 // advise shows the lines for the configuration of a process.
 func (o Options) advise(name string, out io.Writer) {
-	cert, key := o.files(name)
-	root, _ := o.files("ca")
+	cert, key := o.Files(name)
+	root, _ := o.Files("ca")
 	cli.Say(out, "\nIn the configuration of %s, and likewise of each process:\n\n"+
 		"  tls: {cert: %q, key: %q, ca: %q}\n", name, cert, key, root)
 	if dir := credentials.Dir(o.Dir); o.Signing {
@@ -110,7 +110,7 @@ func (o Options) issue(ca *secure.Authority, r request, until time.Time, out io.
 // hosts returns those that are given, or else those of the certificate that is renewed. It adds loopback.
 func (o Options) hosts(r request) []string {
 	hosts := slices.Clone(r.hosts)
-	if old, err := tls.LoadX509KeyPair(o.files(r.name)); err == nil && hosts == nil {
+	if old, err := tls.LoadX509KeyPair(o.Files(r.name)); err == nil && hosts == nil {
 		hosts = old.Leaf.DNSNames
 		for _, ip := range old.Leaf.IPAddresses {
 			hosts = append(hosts, ip.String())
@@ -124,14 +124,14 @@ func (o Options) hosts(r request) []string {
 	return hosts
 }
 
-// files returns the paths of a certificate and its key.
-func (o Options) files(name string) (cert, key string) {
+// Files returns the paths of a certificate and its key.
+func (o Options) Files(name string) (cert, key string) {
 	return filepath.Join(o.Dir, name+".crt"), filepath.Join(o.Dir, name+".key")
 }
 
 // existing returns one of the two files that exists, or an empty string.
 func (o Options) existing(name string) string {
-	cert, key := o.files(name)
+	cert, key := o.Files(name)
 	for _, path := range []string{cert, key} {
 		if _, err := os.Lstat(path); err == nil {
 			return path
@@ -144,7 +144,7 @@ func (o Options) existing(name string) string {
 const readable = 0o644
 
 func (o Options) save(name string, issued secure.Issued, what string, until time.Time, out io.Writer) error {
-	cert, key := o.files(name)
+	cert, key := o.Files(name)
 	fresh := !o.Renew || name == "ca"
 	if err := output.WriteAll(map[string]output.Content{
 		key:  {Bytes: issued.Key, Mode: output.Private, Exact: true, New: fresh},

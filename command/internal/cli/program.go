@@ -69,13 +69,13 @@ func CheckNumber(v seasons.Variant, processes, most int) error {
 	_, faulty := errors.AsType[*winter.FaultyError](err)
 	if !faulty && !errors.Is(err, seasons.ErrUnsound) { // These name the remedy themselves.
 		err = fmt.Errorf("%s refuses %d processes: %w: expected %s",
-			v.Name, processes, err, accepted(v, most))
+			v.Name, processes, err, Accepted(v, most))
 	}
 	return &UsageError{err}
 }
 
-// accepted says which numbers of processes a variant takes of those up to most.
-func accepted(v seasons.Variant, most int) string {
+// Accepted says which numbers of processes a variant takes of those up to most.
+func Accepted(v seasons.Variant, most int) string {
 	var numbers []int
 	for n := range most {
 		if v.Check(n+1) == nil {

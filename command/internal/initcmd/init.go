@@ -22,11 +22,11 @@ import (
 const (
 	// pause is the time between two questions.
 	pause = 100 * time.Millisecond
-	// lasting is how many answers in a row must give a reason before it is noted. Most pass at once.
-	lasting = 5
-	// mostUnpermitted is how many answers in a row may lack the permission. Behind a balancer, they come from
+	// Lasting is how many answers in a row must give a reason before it is noted. Most pass at once.
+	Lasting = 5
+	// MostUnpermitted is how many answers in a row may lack the permission. Behind a balancer, they come from
 	// the other founders.
-	mostUnpermitted = 50
+	MostUnpermitted = 50
 	// answerTime is how long one question may take.
 	answerTime = 15 * time.Second
 	// startTime is how long the command waits for the port of a process that has just been started.
@@ -39,8 +39,8 @@ type Init struct {
 	Timeout time.Duration // 0 is no limit.
 }
 
-// founder asks one process how far it is from being ready. With permit, it first gives the permission.
-type founder func(ctx context.Context, permit bool) (envelope.Founding, error)
+// Founder asks one process how far it is from being ready. With permit, it first gives the permission.
+type Founder func(ctx context.Context, permit bool) (envelope.Founding, error)
 
 // Run gives one founder the permission to found its cluster, and waits until that process is ready. It notes
 // each reason for waiting that lasts.
@@ -62,7 +62,7 @@ func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, a
 		_, err := fmt.Fprintln(out, "the cluster is founded already, and ready")
 		return err
 	}
-	if err := await(ctx, ask, state, note); err != nil {
+	if err := Await(ctx, ask, state, note); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(out, "the cluster is founded, and ready")
@@ -70,7 +70,7 @@ func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, a
 }
 
 // permit gives the permission. It repeats only a request that has reached no process.
-func permit(ctx context.Context, ask founder) (envelope.Founding, error) {
+func permit(ctx context.Context, ask Founder) (envelope.Founding, error) {
 	end := time.Now().Add(startTime)
 	for {
 		state, err := ask.inTime(ctx, true)
@@ -85,9 +85,9 @@ func permit(ctx context.Context, ask founder) (envelope.Founding, error) {
 	}
 }
 
-// await follows a process that has got the permission. It never gives that again, because the person has
+// Await follows a process that has got the permission. It never gives that again, because the person has
 // judged only this start of the process.
-func await(ctx context.Context, ask founder, state envelope.Founding, note func(string, ...any)) error {
+func Await(ctx context.Context, ask Founder, state envelope.Founding, note func(string, ...any)) error {
 	last, repeats, unpermitted := "", 0, 0
 	for state.Problem != "" {
 		problem := shorten(state.Problem)
@@ -97,10 +97,10 @@ func await(ctx context.Context, ask founder, state envelope.Founding, note func(
 				last, repeats = problem, 0
 			}
 			repeats, unpermitted = repeats+1, 0
-			if repeats == lasting {
+			if repeats == Lasting {
 				note("waiting: %s", problem)
 			}
-		case unpermitted < mostUnpermitted:
+		case unpermitted < MostUnpermitted:
 			unpermitted++
 		default:
 			return fmt.Errorf("the process has restarted or was called, and so has lost the permission, or "+
@@ -134,7 +134,7 @@ func shorten(problem string) string {
 	return text.Printable(strings.TrimPrefix(problem, "node: "))
 }
 
-func (ask founder) inTime(ctx context.Context, permit bool) (envelope.Founding, error) {
+func (ask Founder) inTime(ctx context.Context, permit bool) (envelope.Founding, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, answerTime, fmt.Errorf("%v are over", answerTime))
 	defer cancel()
 	state, err := ask(ctx, permit)
@@ -145,7 +145,7 @@ func (ask founder) inTime(ctx context.Context, permit bool) (envelope.Founding, 
 }
 
 // founder returns the process of --to. The error is a *cli.UsageError.
-func (o Init) founder() (founder, error) {
+func (o Init) founder() (Founder, error) {
 	clients, stores, err := o.Open()
 	if err != nil {
 		return nil, err

@@ -56,11 +56,11 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 		editing(&m, &cobra.Command{
 			Use: "remove NUMBER...", Short: "Remove shared disks, whether they work or not",
 			Example: "  paxon disks remove 4 5",
-		}, diskRemoval),
+		}, DiskRemoval),
 		editing(&m, &cobra.Command{
 			Use: "replace NUMBER DIRECTORY...", Short: "Replace a shared disk by another, or several",
 			Example: "  paxon disks replace 2 /mnt/d/paxon",
-		}, diskReplacement),
+		}, DiskReplacement),
 	} {
 		edit.Flags().AddFlagSet(&flags)
 		c.AddCommand(edit)
@@ -69,7 +69,8 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 	return c
 }
 
-func diskRemoval(e *client.Edit, args []string) error {
+// DiskRemoval adds the numbers of disks to an edit, as those to remove.
+func DiskRemoval(e *client.Edit, args []string) error {
 	for _, s := range args {
 		number, err := strconv.Atoi(s)
 		if err != nil || number < 1 {
@@ -80,12 +81,13 @@ func diskRemoval(e *client.Edit, args []string) error {
 	return nil
 }
 
-func diskReplacement(e *client.Edit, args []string) error {
+// DiskReplacement adds pairs of a disk's number and its successor's path to an edit.
+func DiskReplacement(e *client.Edit, args []string) error {
 	if len(args)%2 != 0 {
 		return cli.Usagef("%d arguments: expected pairs of NUMBER and DIRECTORY", len(args))
 	}
 	for pair := range slices.Chunk(args, 2) {
-		if err := diskRemoval(e, pair[:1]); err != nil {
+		if err := DiskRemoval(e, pair[:1]); err != nil {
 			return err
 		}
 		e.AddDisks = append(e.AddDisks, pair[1])

@@ -19,11 +19,11 @@ import (
 	"paxon/sim"
 )
 
-// hunted is what the runs of one kind have shown.
-type hunted struct {
+// Hunted is what the runs of one kind have shown.
+type Hunted struct {
 	simulate.Kind
 	simulate.Report
-	violation *simulate.ViolationError // Nil if all properties held.
+	Violation *simulate.ViolationError // Nil if all properties held.
 }
 
 // Run does the runs, or replays a schedule, and prints what that has shown.
@@ -39,7 +39,7 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	defer collectSeldom()()
 	all, err := o.hunt(ctx, kinds, notes)
-	verdict := o.verdict(all, len(kinds))
+	verdict := o.Verdict(all, len(kinds))
 	if len(all) == 0 {
 		return verdict.Print(ctx, out, err)
 	}
@@ -47,13 +47,13 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 		err = errors.Join(err, printKind(out, all[0]))
 	} else {
 		finished := err == nil
-		err = errors.Join(err, printTable(out, all, finished))
+		err = errors.Join(err, PrintTable(out, all, finished))
 	}
 	var scope strings.Builder
 	err = errors.Join(err, printVerdicts(out, all), printScope(io.MultiWriter(out, &scope), all))
 	verdict.Success += cli.Caveat(scope.String())
 	for _, h := range all {
-		if h.violation != nil {
+		if h.Violation != nil {
 			err = errors.Join(err, o.explain(ctx, h, out, notes))
 		}
 	}
@@ -81,12 +81,12 @@ func collectSeldom() (restore func()) {
 // hunt does the runs of each kind, one kind after the other. It goes on after a violation, and ends with the
 // context: what was done until then is in the list.
 func (o *Options) hunt(ctx context.Context, kinds []simulate.Kind, notes io.Writer) (
-	all []hunted, err error,
+	all []Hunted, err error,
 ) {
 	progress := newProgress(notes, o.Seeds, len(kinds))
 	defer progress.bar.Clear()
 	for _, kind := range kinds {
-		h := hunted{Kind: kind}
+		h := Hunted{Kind: kind}
 		if kind.Verdict != nil {
 			kind.Do = kind.Verdict
 		}
@@ -99,7 +99,7 @@ func (o *Options) hunt(ctx context.Context, kinds []simulate.Kind, notes io.Writ
 			})
 		}
 		if violation, ok := errors.AsType[*simulate.ViolationError](err); ok {
-			h.violation, err = violation, nil
+			h.Violation, err = violation, nil
 		}
 		for _, seed := range h.Unfinished {
 			progress.bar.Clear()
@@ -131,14 +131,14 @@ func (o *Options) traced(kind simulate.Kind) (report simulate.Report, err error)
 	return report, err
 }
 
-// again is the command that repeats the run of a violation, and writes its trace.
-func (o *Options) again(h hunted) string {
+// Again is the command that repeats the run of a violation, and writes its trace.
+func (o *Options) Again(h Hunted) string {
 	what := fmt.Sprintf("%s sim --variant %s --processes %d --seed %d",
-		o.Program.Name, h.Variant.Name, h.Processes, h.violation.Seed)
+		o.Program.Name, h.Variant.Name, h.Processes, h.Violation.Seed)
 	switch h.Part {
 	case sim.OfCASPaxos:
 		return fmt.Sprintf("%s sim --part caspaxos --processes %d --seed %d --trace run.ndjson",
-			o.Program.Name, o.Processes, h.violation.Seed)
+			o.Program.Name, o.Processes, h.Violation.Seed)
 	case sim.OfConsensus, sim.OfRegister:
 		return what + " --part " + string(h.Part)
 	case sim.OfMachine:
@@ -174,7 +174,7 @@ func (o *Options) again(h hunted) string {
 }
 
 // demandMarks fails for the marks that runs must make and never did.
-func demandMarks(all []hunted) (err error) {
+func demandMarks(all []Hunted) (err error) {
 	for _, h := range all {
 		var missing []fmt.Stringer
 		for _, mark := range h.Marks.Missing(sim.Sometimes(h.Variant, h.Part)) {
@@ -205,7 +205,7 @@ func demandMarks(all []hunted) (err error) {
 }
 
 // machineMarks lists the marks of machines that the runs must make.
-func (h hunted) machineMarks() []sim.MachineMark {
+func (h Hunted) machineMarks() []sim.MachineMark {
 	if h.Part != sim.OfMachine {
 		return nil
 	}
@@ -213,7 +213,7 @@ func (h hunted) machineMarks() []sim.MachineMark {
 }
 
 // what names the runs: a variant, or a part of it.
-func (h hunted) what() string {
+func (h Hunted) what() string {
 	if h.Part == sim.OfBroadcast {
 		return h.Variant.Name
 	}

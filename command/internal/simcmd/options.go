@@ -312,7 +312,7 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 	if o.Variant == cli.Everything {
 		var all []seasons.Variant
 		for _, e := range o.Program.Accepting(notes, o.Processes, MaxProcesses) {
-			if !dropsAPart(e.Variant, e.Variant.Usual(3)) {
+			if !DropsAPart(e.Variant, e.Variant.Usual(3)) {
 				all = append(all, e.Variant)
 			}
 		}
@@ -325,9 +325,9 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 	return o.sized(v)
 }
 
-// dropsAPart reports whether a run without faults shows an undeclared replacement. The catalog omits only the
+// DropsAPart reports whether a run without faults shows an undeclared replacement. The catalog omits only the
 // mixes with a declared one.
-func dropsAPart(v seasons.Variant, processes int) bool {
+func DropsAPart(v seasons.Variant, processes int) bool {
 	c := sim.DefaultConfig(v, processes)
 	c.Faults = sim.Faults{}
 	found := sim.Run(c, 0, nil).Violation

@@ -13,7 +13,7 @@ import (
 )
 
 // printKind prints what runs of one kind have shown.
-func printKind(w io.Writer, h hunted) error {
+func printKind(w io.Writer, h Hunted) error {
 	what := fmt.Sprintf("%d events", h.Steps)
 	if h.Part == sim.OfBroadcast {
 		what = fmt.Sprintf("%d messages in %d instances delivered, %s", h.Delivered, h.Batches, what)
@@ -31,8 +31,8 @@ func printKind(w io.Writer, h hunted) error {
 	return err
 }
 
-// printTable prints a row for the runs of each kind, and their sum.
-func printTable(w io.Writer, all []hunted, finished bool) error {
+// PrintTable prints a row for the runs of each kind, and their sum.
+func PrintTable(w io.Writer, all []Hunted, finished bool) error {
 	t := grid.New(
 		"variant", "part", "runs", "violations", "events", "broadcasts\ndelivered",
 		"runs/s", "messages\nreceived/s", "runs/s\nper core",
@@ -50,7 +50,7 @@ func printTable(w io.Writer, all []hunted, finished bool) error {
 	fallen := 0
 	for _, h := range all {
 		violations := 0
-		if h.violation != nil {
+		if h.Violation != nil {
 			violations = 1
 			fallen++
 		}
@@ -83,7 +83,7 @@ func printTable(w io.Writer, all []hunted, finished bool) error {
 func rounded(v float64) string { return fmt.Sprintf("%.0f", v) }
 
 // printCoverage prints how often each mark was made, in runs of each part.
-func printCoverage(w io.Writer, all []hunted) error {
+func printCoverage(w io.Writer, all []Hunted) error {
 	var parts []sim.Part
 	sums := map[sim.Part]*sim.Marks{}
 	must := map[sim.Mark]bool{}
@@ -112,19 +112,19 @@ func printCoverage(w io.Writer, all []hunted) error {
 		}
 		t.Add(row...)
 	}
-	addMarks(t, all, func(h *hunted) ([]sim.MachineMark, counter[sim.MachineMark]) {
+	addMarks(t, all, func(h *Hunted) ([]sim.MachineMark, counter[sim.MachineMark]) {
 		return h.machineMarks(), &h.Machine
 	})
-	addMarks(t, all, func(h *hunted) ([]sim.EditMark, counter[sim.EditMark]) {
+	addMarks(t, all, func(h *Hunted) ([]sim.EditMark, counter[sim.EditMark]) {
 		return h.EditMarks, &h.Edits
 	})
-	addMarks(t, all, func(h *hunted) ([]sim.LieMark, counter[sim.LieMark]) {
+	addMarks(t, all, func(h *Hunted) ([]sim.LieMark, counter[sim.LieMark]) {
 		return h.LieMarks, &h.Lies
 	})
-	addMarks(t, all, func(h *hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
+	addMarks(t, all, func(h *Hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
 		return sim.SometimesInMemory(h.Variant, h.Part), &h.Memory
 	})
-	addMarks(t, all, func(h *hunted) ([]sim.FailoverMark, counter[sim.FailoverMark]) {
+	addMarks(t, all, func(h *Hunted) ([]sim.FailoverMark, counter[sim.FailoverMark]) {
 		return h.FailoverMarks, &h.Failover
 	})
 	_, err := fmt.Fprintln(w, t.For(w))
@@ -135,7 +135,7 @@ func printCoverage(w io.Writer, all []hunted) error {
 type counter[M any] interface{ Count(mark M) uint64 }
 
 // addMarks adds the marks of one type that some runs must make. They belong to the first column.
-func addMarks[M ~uint8](t *grid.Table, all []hunted, of func(h *hunted) (must []M, made counter[M])) {
+func addMarks[M ~uint8](t *grid.Table, all []Hunted, of func(h *Hunted) (must []M, made counter[M])) {
 	var marks []M
 	for i := range all {
 		must, _ := of(&all[i])

@@ -13,8 +13,8 @@ import (
 
 // printScope says what the runs without a violation have covered. Of several variants it lists the properties
 // that most of them have, and then what differs.
-func printScope(w io.Writer, all []hunted) error {
-	if slices.ContainsFunc(all, func(h hunted) bool { return h.violation != nil }) {
+func printScope(w io.Writer, all []Hunted) error {
+	if slices.ContainsFunc(all, func(h Hunted) bool { return h.Violation != nil }) {
 		return nil
 	}
 	var verdicts []scope.Verdict
@@ -68,7 +68,7 @@ func printScope(w io.Writer, all []hunted) error {
 	return err
 }
 
-func (h hunted) verdict() scope.Verdict {
+func (h Hunted) verdict() scope.Verdict {
 	v := scope.Verdict{
 		Variant: h.Variant, Checked: scope.Split(h.Checked), Sent: scope.Split(h.Sent),
 		Ran: map[sim.Part][]scope.Part{

@@ -8,14 +8,14 @@ import (
 	"paxon/sim"
 )
 
-// verdict describes the runs of some kinds, of which all has those that have begun.
-func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
+// Verdict describes the runs of some kinds, of which all has those that have begun.
+func (o *Options) Verdict(all []Hunted, kinds int) cli.Verdict {
 	var runs uint64
 	var late time.Duration
-	var fallen []hunted
+	var fallen []Hunted
 	for _, h := range all {
 		runs, late = runs+h.Runs, max(late, h.Late)
-		if h.violation != nil {
+		if h.Violation != nil {
 			fallen = append(fallen, h)
 		}
 	}
@@ -29,7 +29,7 @@ func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 			late.Seconds(), sim.Timely)
 	}
 	if len(fallen) > 0 {
-		first := fallen[0].violation
+		first := fallen[0].Violation
 		v.Failure = fmt.Sprintf("%s breaks in seed %d of %s",
 			first.Violation.Property, first.Seed, fallen[0].what())
 	}
@@ -43,7 +43,7 @@ func (o *Options) verdict(all []hunted, kinds int) cli.Verdict {
 const noOrder = ", but no message was delivered, so no order was checked"
 
 // idleness continues the success of runs that had nothing to order. It is empty for other runs.
-func (o *Options) idleness(all []hunted) string {
+func (o *Options) idleness(all []Hunted) string {
 	for _, h := range all {
 		switch {
 		case h.Part == sim.OfMachine && o.Broadcasts == 0:

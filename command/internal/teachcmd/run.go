@@ -57,7 +57,7 @@ func (o *Options) prepare() (site page.Site, err error) {
 	if *c, err = o.content(); err != nil || o.List {
 		return site, err
 	}
-	if c.Start, err = o.start(c.Stories); err != nil {
+	if c.Start, err = o.Fragment(c.Stories); err != nil {
 		return site, &cli.UsageError{Err: err}
 	}
 	if *c, site.Extra, err = kit.Make(*c); err != nil {

@@ -15,8 +15,8 @@ import (
 	"paxon/teach"
 )
 
-// start returns the fragment that the page opens on. It is empty if the page may choose.
-func (o *Options) start(known []teach.Story) (string, error) {
+// Fragment returns the fragment that the page opens on. It is empty if the page may choose.
+func (o *Options) Fragment(known []teach.Story) (string, error) {
 	if len(o.Arguments) == 0 {
 		return o.newRun()
 	}

@@ -1,6 +1,6 @@
 //go:build long
 
-package violation_test
+package command_test
 
 import (
 	"bytes"

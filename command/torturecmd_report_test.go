@@ -1,4 +1,4 @@
-package torturecmd
+package command_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/torturecmd"
 	"paxon/command/torture"
 )
 
@@ -16,29 +17,29 @@ func TestNoRowOrSumContradictsTheVerdict(t *testing.T) {
 	cancel()
 	for _, c := range []struct {
 		ctx    context.Context
-		second tortured
+		second torturecmd.Tortured
 		err    error
 		shown  string
 	}{
-		{t.Context(), tortured{histories: 2}, nil, `│ OK .*\npassed: in 4 runs`},
+		{t.Context(), torturecmd.Tortured{Histories: 2}, nil, `│ OK .*\npassed: in 4 runs`},
 		{
 			t.Context(),
-			tortured{cut: true, failure: "winter, seed 3"},
+			torturecmd.Tortured{Cut: true, Failure: "winter, seed 3"},
 			errors.New("p1 died"),
 			`winter [^\n]*FAILED.*ALL [^\n]*FAILED.*\nFAILED: winter, seed 3\n$`,
 		},
 		{
 			interrupted,
-			tortured{histories: 1, cut: true},
+			torturecmd.Tortured{Histories: 1, Cut: true},
 			context.Canceled,
 			`winter [^\n]*so far.*ALL [^\n]*SO FAR.*\ninterrupted after 3 of 4 runs`,
 		},
 	} {
-		c.second.variant = "winter"
-		rows := []*tortured{{variant: "paxos", histories: 2}, &c.second}
+		c.second.Variant = "winter"
+		rows := []*torturecmd.Tortured{{Variant: "paxos", Histories: 2}, &c.second}
 		var out strings.Builder
-		require.NoError(t, printTable(&out, nil, rows, false))
-		require.ErrorIs(t, verdictOf(rows, 4, false).Print(c.ctx, &out, c.err), c.err)
+		require.NoError(t, torturecmd.PrintTable(&out, nil, rows, false))
+		require.ErrorIs(t, torturecmd.VerdictOf(rows, 4, false).Print(c.ctx, &out, c.err), c.err)
 		require.Regexp(t, `(?s)paxos [^\n]*│ ok .*`+c.shown, out.String())
 	}
 }
@@ -54,13 +55,13 @@ func TestAPassSaysWhatItHasNotChecked(t *testing.T) {
 		{torture.Salvage, 1, `NOT COVERED for paxos: calls under faults` + caveat},
 		{torture.Kill, 0, `NOT COVERED for paxos: SM5` + caveat},
 	} {
-		rows := []*tortured{{
-			variant: "paxos", histories: 1,
-			faults: map[torture.Kind]int{c.fault: 1}, events: torture.Events{Absences: c.absences},
+		rows := []*torturecmd.Tortured{{
+			Variant: "paxos", Histories: 1,
+			Faults: map[torture.Kind]int{c.fault: 1}, Events: torture.Events{Absences: c.absences},
 		}}
 		var out strings.Builder
-		require.NoError(t, printTable(&out, nil, rows, true))
-		require.NoError(t, verdictOf(rows, 1, true).Print(t.Context(), &out, nil))
+		require.NoError(t, torturecmd.PrintTable(&out, nil, rows, true))
+		require.NoError(t, torturecmd.VerdictOf(rows, 1, true).Print(t.Context(), &out, nil))
 		require.Regexp(t, `(?s)`+c.shown, out.String())
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package command_test
 
 import (
 	"errors"
@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/cli"
 	"paxon/seasons"
 )
 
@@ -27,6 +28,6 @@ func TestAccepted(t *testing.T) {
 			},
 		})
 		require.NoError(t, err)
-		require.Contains(t, accepted(v, 9), want)
+		require.Contains(t, cli.Accepted(v, 9), want)
 	}
 }

@@ -1,4 +1,4 @@
-package violation_test
+package command_test
 
 import (
 	"os"

@@ -1,4 +1,4 @@
-package initcmd
+package command_test
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/initcmd"
 	"paxon/internal/envelope"
 	"paxon/internal/report"
 	"paxon/kv/host"
@@ -26,9 +27,9 @@ type notes []string
 
 func (n *notes) add(format string, args ...any) { *n = append(*n, fmt.Sprintf(format, args...)) }
 
-func parsed(t *testing.T, args ...string) Init {
+func parsed(t *testing.T, args ...string) initcmd.Init {
 	t.Helper()
-	var o Init
+	var o initcmd.Init
 	flags := pflag.NewFlagSet("init", pflag.ContinueOnError)
 	o.AddFlags(flags, "")
 	flags.DurationVar(&o.Timeout, "timeout", 0, "")
@@ -37,7 +38,7 @@ func parsed(t *testing.T, args ...string) Init {
 }
 
 // telling is a founder that tells some states in turn, and then the last one for ever.
-func telling(t *testing.T, states ...envelope.Founding) founder {
+func telling(t *testing.T, states ...envelope.Founding) initcmd.Founder {
 	t.Helper()
 	return func(_ context.Context, permit bool) (envelope.Founding, error) {
 		require.False(t, permit, "the permission is given once")
@@ -53,9 +54,9 @@ func TestAReasonThatLastsIsNotedOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var said notes
 		first := envelope.Founding{Problem: "node: p1 " + report.Founding + ": p3 is missing"}
-		states := append(slices.Repeat([]envelope.Founding{first}, 3*lasting),
+		states := append(slices.Repeat([]envelope.Founding{first}, 3*initcmd.Lasting),
 			envelope.Founding{Problem: "no leader"}, envelope.Founding{})
-		require.NoError(t, await(t.Context(), telling(t, states...), first, said.add))
+		require.NoError(t, initcmd.Await(t.Context(), telling(t, states...), first, said.add))
 		require.Equal(t, notes{"waiting: p3 is missing"}, said)
 	})
 }
@@ -63,7 +64,8 @@ func TestAReasonThatLastsIsNotedOnce(t *testing.T) {
 func TestALostPermissionIsNotGivenAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		restarted := telling(t, envelope.Founding{AwaitsInit: true, Problem: "it waits"})
-		err := await(t.Context(), restarted, envelope.Founding{Problem: "p3 is missing"}, new(notes).add)
+		first := envelope.Founding{Problem: "p3 is missing"}
+		err := initcmd.Await(t.Context(), restarted, first, new(notes).add)
 		require.ErrorContains(t, err, "has lost the permission, or a balancer")
 		require.ErrorContains(t, err, "another process: it waits")
 	})
@@ -74,9 +76,9 @@ func TestTheOtherFoundersBehindABalancerEndNoWait(t *testing.T) {
 		var said notes
 		permitted := envelope.Founding{Problem: "it listens"}
 		other := envelope.Founding{AwaitsInit: true, Problem: "it waits"}
-		states := slices.Repeat([]envelope.Founding{other, other, permitted}, mostUnpermitted)
+		states := slices.Repeat([]envelope.Founding{other, other, permitted}, initcmd.MostUnpermitted)
 		states = append(states, envelope.Founding{})
-		require.NoError(t, await(t.Context(), telling(t, states...), permitted, said.add))
+		require.NoError(t, initcmd.Await(t.Context(), telling(t, states...), permitted, said.add))
 		require.Equal(t, notes{"waiting: it listens"}, said)
 	})
 }
@@ -86,7 +88,7 @@ func TestAnEndOfTheWaitSaysWhatIsLeft(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		waits := envelope.Founding{Problem: "p3 is missing"}
-		err := await(ctx, telling(t, waits), waits, new(notes).add)
+		err := initcmd.Await(ctx, telling(t, waits), waits, new(notes).add)
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.ErrorContains(t, err, "p3 is missing: the process keeps the permission until it stops")
 	})

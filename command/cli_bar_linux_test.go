@@ -1,4 +1,4 @@
-package cli
+package command_test
 
 import (
 	"os"
@@ -6,6 +6,8 @@ import (
 	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
 )
 
 // A goroutine that went on drawing would outlive the bubble, which fails the test.
@@ -14,7 +16,7 @@ func TestNothingDrawsAClearedSpinner(t *testing.T) {
 	require.NoError(t, err)
 	defer terminal.Close()
 	synctest.Test(t, func(t *testing.T) {
-		bar := NewBar(terminal, -1)
+		bar := cli.NewBar(terminal, -1)
 		require.True(t, bar.Shown())
 		bar.Turn()
 		bar.Clear()

@@ -1,4 +1,4 @@
-package violation_test
+package command_test
 
 import (
 	"os"
@@ -14,7 +14,7 @@ import (
 
 // The folder of a search gives the reason, and draws the instance of the violation.
 func TestSearch(t *testing.T) {
-	s, err := setting.ReadFile("../../../docs/trap1.txt")
+	s, err := setting.ReadFile("../docs/trap1.txt")
 	require.NoError(t, err)
 	v, err := s.Replay(nil)
 	require.NoError(t, err)

@@ -1,4 +1,4 @@
-package restores
+package command_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package simcmd
+package command_test
 
 import (
 	"io"
@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/simcmd"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -39,7 +40,7 @@ func TestTheVerdictComesBeforeMinimising(t *testing.T) {
 			},
 		})
 		require.NoError(t, err)
-		o := Options{
+		o := simcmd.Options{
 			Program: cli.Program{Name: "mine", Catalog: known}, Variant: "fragile", Part: part, Processes: 3,
 			Seed: 7, Seeds: 1, Faults: "all", Lies: "all", Broadcasts: 4, Duration: 50 * time.Millisecond,
 		}
@@ -79,7 +80,7 @@ func TestASeedThatDoesNotRepeatIsReported(t *testing.T) {
 		})
 		require.NoError(t, err)
 		t.Chdir(t.TempDir())
-		o := Options{
+		o := simcmd.Options{
 			Program: cli.Program{Name: "mine", Catalog: known}, Variant: "moody", Part: part, Processes: 3,
 			Seed: 7, Seeds: 1, Faults: "all", Lies: "all", Broadcasts: 4, Duration: 50 * time.Millisecond,
 		}

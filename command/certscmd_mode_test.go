@@ -1,6 +1,6 @@
 //go:build unix
 
-package certscmd
+package command_test
 
 import (
 	"io"
@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/certscmd"
 )
 
 func TestModesDoNotDependOnTheUmask(t *testing.T) {
@@ -18,8 +20,8 @@ func TestModesDoNotDependOnTheUmask(t *testing.T) {
 		syscall.Umask(umask)
 		dir := t.TempDir()
 		for _, signing := range []bool{false, true} {
-			o := Options{Cluster: "c", Dir: dir, Days: 2, Signing: signing, Renew: signing}
-			require.NoError(t, Run(o, []string{"1"}, io.Discard))
+			o := certscmd.Options{Cluster: "c", Dir: dir, Days: 2, Signing: signing, Renew: signing}
+			require.NoError(t, certscmd.Run(o, []string{"1"}, io.Discard))
 		}
 		for name, mode := range map[string]os.FileMode{
 			"ca.crt": 0o644, "p1.crt": 0o644, "public.keys": 0o644, "ca.key": 0o600, "p1.key": 0o600,

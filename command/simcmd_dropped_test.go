@@ -1,10 +1,11 @@
-package simcmd
+package command_test
 
 import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/simcmd"
 	"paxon/seasons"
 	"paxon/seasons/spring"
 )
@@ -17,6 +18,6 @@ func TestAllOmitsAMixWithAnUndeclaredReplacement(t *testing.T) {
 	for dropped, mix := range map[bool][]seasons.Season{false: {vote}, true: {vote, spring.Season()}} {
 		v, err := seasons.Compose(mix...)
 		require.NoError(t, err)
-		require.Equal(t, dropped, dropsAPart(v, 3))
+		require.Equal(t, dropped, simcmd.DropsAPart(v, 3))
 	}
 }

@@ -1,6 +1,6 @@
 //go:build long
 
-package restores
+package command_test
 
 import (
 	"bytes"
@@ -28,7 +28,7 @@ import (
 // backupStep returns the arguments of the first "paxon backup" in step 3 of a section of docs/recovery.md.
 func backupStep(t *testing.T, heading string) []string {
 	t.Helper()
-	page, err := os.ReadFile("../../../docs/recovery.md")
+	page, err := os.ReadFile("../docs/recovery.md")
 	require.NoError(t, err)
 	step := regexp.MustCompile(`(?ms)^## ` + heading + `$.*?^3\. (.*?)^4\. `).FindSubmatch(page)
 	require.NotNil(t, step, "%q has no step 3", heading)

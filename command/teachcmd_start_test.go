@@ -1,4 +1,4 @@
-package teachcmd
+package command_test
 
 import (
 	"os"
@@ -9,6 +9,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/teachcmd"
 	"paxon/command/internal/violation"
 	"paxon/examples/weighted"
 	"paxon/internal/killboard/flawed"
@@ -19,7 +20,7 @@ import (
 
 func startOf(t *testing.T, argument string, known ...teach.Story) string {
 	t.Helper()
-	fragment, err := (&Options{Arguments: []string{argument}}).start(known)
+	fragment, err := (&teachcmd.Options{Arguments: []string{argument}}).Fragment(known)
 	require.NoError(t, err)
 	return fragment
 }
@@ -68,7 +69,7 @@ func TestStartAtANewRun(t *testing.T) {
 		require.NoError(t, err)
 		return cli.Program{Catalog: c}
 	}
-	for want, o := range map[string]Options{
+	for want, o := range map[string]teachcmd.Options{
 		"":                                        {},
 		"run=paxos&level=consensus&n=5":           {Processes: 5, Given: []string{"processes"}},
 		"run=fall+spring&level=all":               {Variant: "spring+fall"},
@@ -79,13 +80,13 @@ func TestStartAtANewRun(t *testing.T) {
 		"run=weighted%3D2.1.1.1&level=all&n=4":    {Program: with(2, 1, 1, 1)},
 		"run=weighted%3D2.1&level=all&n=2":        {Program: with(2, 1)},
 	} {
-		fragment, err := o.start(nil)
+		fragment, err := o.Fragment(nil)
 		require.NoError(t, err)
 		require.Equal(t, want, fragment)
 	}
 }
 
 func TestCASPaxosHasOneLevel(t *testing.T) {
-	_, err := (&Options{Variant: "caspaxos", Level: "all"}).start(nil)
+	_, err := (&teachcmd.Options{Variant: "caspaxos", Level: "all"}).Fragment(nil)
 	require.ErrorContains(t, err, `at the level "all": expected the level register`)
 }

@@ -1,6 +1,6 @@
 //go:build long
 
-package restores
+package command_test
 
 import (
 	"path/filepath"

@@ -1,5 +1,4 @@
-// These tests hold the dashboard, the alerts and docs/monitoring.md to what running processes export.
-package monitoring_test
+package command_test
 
 import (
 	"context"
@@ -26,6 +25,10 @@ import (
 	"paxon/node/secure/securetest"
 	"paxon/process"
 )
+
+// These tests hold the dashboard, the alerts and docs/monitoring.md to what running processes export.
+
+const monitoring = "../deploy/monitoring/"
 
 // deployment has one cluster of each kind.
 type deployment struct {
@@ -117,7 +120,7 @@ func panelQueries(t *testing.T) (all []string) {
 	var dashboard struct {
 		Panels []struct{ Targets []struct{ Expr string } }
 	}
-	require.NoError(t, json.Unmarshal([]byte(read(t, "dashboard.json")), &dashboard))
+	require.NoError(t, json.Unmarshal([]byte(read(t, monitoring+"dashboard.json")), &dashboard))
 	for _, p := range dashboard.Panels {
 		for _, target := range p.Targets {
 			all = append(all, target.Expr)
@@ -132,7 +135,7 @@ type rule struct{ Alert, Expr string }
 // rules returns the alerts. In the file, each has its keys in the order alert, expr, for.
 func rules(t *testing.T) (all []rule) {
 	t.Helper()
-	text := read(t, "alerts.yaml")
+	text := read(t, monitoring+"alerts.yaml")
 	pattern := regexp.MustCompile(`(?s)- alert: (\w+)\s+expr: (?:>-)?(.*?)\n +for: `)
 	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
 		all = append(all, rule{match[1], strings.Join(strings.Fields(match[2]), " ")})
@@ -174,8 +177,8 @@ func TestQueriesAndManualNameWhatIsExported(t *testing.T) {
 	}
 
 	families := names(`# TYPE (paxon_\w+)`, scraped.String())
-	documented := names("`(paxon_\\w+)", read(t, "../../docs/monitoring.md"))
-	ofStore := names("`(\\w+)`", read(t, "../../docs/store.md"))
+	documented := names("`(paxon_\\w+)", read(t, "../docs/monitoring.md"))
+	ofStore := names("`(\\w+)`", read(t, "../docs/store.md"))
 	for name := range families {
 		short, inStore := strings.CutPrefix(name, "paxon_kv_")
 		assert.True(t, documented[name] || inStore && ofStore[short], "the manual lacks %s", name)
@@ -186,8 +189,8 @@ func TestQueriesAndManualNameWhatIsExported(t *testing.T) {
 }
 
 func TestEachAlertIsTestedAndExplained(t *testing.T) {
-	tested := names(`- alertname: (\w+)`, read(t, "alerts_test.yaml"))
-	explained := names("(?m)^\\| `(Paxon\\w+)`", read(t, "../../docs/monitoring.md"))
+	tested := names(`- alertname: (\w+)`, read(t, monitoring+"alerts_test.yaml"))
+	explained := names("(?m)^\\| `(Paxon\\w+)`", read(t, "../docs/monitoring.md"))
 	alerts := map[string]bool{}
 	for _, r := range rules(t) {
 		alerts[r.Alert] = true

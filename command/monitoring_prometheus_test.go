@@ -1,6 +1,6 @@
 //go:build prometheus
 
-package monitoring_test
+package command_test
 
 import (
 	"encoding/json"
@@ -31,9 +31,9 @@ func promtool(t *testing.T, input string, args ...string) {
 }
 
 func TestPromtoolAcceptsTheFiles(t *testing.T) {
-	promtool(t, "", "check", "config", "prometheus.yaml")
-	promtool(t, "", "check", "rules", "alerts.yaml")
-	promtool(t, "", "test", "rules", "alerts_test.yaml")
+	promtool(t, "", "check", "config", monitoring+"prometheus.yaml")
+	promtool(t, "", "check", "rules", monitoring+"alerts.yaml")
+	promtool(t, "", "test", "rules", monitoring+"alerts_test.yaml")
 }
 
 // startPrometheus returns the URL of a Prometheus that scrapes the targets as the job paxon.

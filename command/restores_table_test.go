@@ -1,4 +1,4 @@
-package restores
+package command_test
 
 import (
 	"fmt"
@@ -13,6 +13,12 @@ import (
 	"paxon/node"
 	"paxon/node/storage"
 )
+
+// The files restores_*_test.go hold each kind of program to one rule: a backup restores all acknowledged
+// data, or is refused with a reason. The tests of restores_manual_long_test.go take backups by the steps of
+// docs/recovery.md. This command goes through the table:
+//
+//	go test -tags long -run EachBackupRestores ./command -v
 
 // table has a row for each of programs, and a column for each of ways. A cell is "yes" if the backup restores
 // all acknowledged data. Any other cell names one of refusals.

@@ -1,4 +1,4 @@
-package simulate_test
+package command_test
 
 import (
 	"fmt"

@@ -1,3 +1,0 @@
-package simulate_test
-
-import _ "paxon/internal/harness/lazygc"

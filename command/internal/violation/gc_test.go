@@ -1,3 +1,0 @@
-package violation_test
-
-import _ "paxon/internal/harness/lazygc"
