@@ -43,7 +43,7 @@ func touchyVariant(t *testing.T) seasons.Variant {
 	return v
 }
 
-const touchyCall = `simulate_test\.touchy\.Receive\n\s+\S+/panic_test\.go:\d+\n`
+const touchyCall = `command_test\.touchy\.Receive\n\s+\S+/simulate_panic_test\.go:\d+\n`
 
 func TestAPanicHasASeedAndAFolder(t *testing.T) {
 	run := sim.DefaultConfig(touchyVariant(t), 3)
