@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -13,6 +14,7 @@ type Watched struct {
 	*Rows
 	post           func(call func()) bool
 	posted, closed atomic.Bool
+	woken          sync.Once
 	ended          chan struct{} // Nil before Watch.
 }
 
@@ -55,9 +57,8 @@ func (w *Watched) sum() (sum uint64) {
 
 // Close ends the goroutine.
 func (w *Watched) Close() {
-	if !w.closed.Swap(true) {
-		w.Wake() // At a later call, the set may be unmapped.
-	}
+	w.closed.Store(true)
+	w.woken.Do(w.Wake) // As soon as any call has returned, the set may be unmapped.
 	if w.ended != nil {
 		<-w.ended
 	}
