@@ -2,7 +2,6 @@ package tables
 
 import (
 	"context"
-	"encoding/binary"
 	"fmt"
 	"sync"
 	"time"
@@ -58,19 +57,19 @@ func roundOf(ctx context.Context, n *node.Node, c *counters, key uint64) error {
 type counters struct{ values sync.Map }
 
 // readCommand returns a command that changes nothing, and only has its place in the order. Once it is
-// applied, the counters have the value that was read.
-func readCommand(key uint64) []byte { return binary.BigEndian.AppendUint64(nil, key) }
+// applied, the counters have the value that was read. Commands name their keys as generalized.Keys expects,
+// so that those of different clients do not conflict.
+func readCommand(key uint64) []byte { return fmt.Appendf(nil, "read %d", key) }
 
 // setCommand returns a command that sets a counter if it still has an expected value.
-func setCommand(key, was, is uint64) []byte {
-	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(readCommand(key), was), is)
-}
+func setCommand(key, was, is uint64) []byte { return fmt.Appendf(nil, "write %d %d %d", key, was, is) }
 
 // Apply applies a command. One goroutine calls it.
 func (c *counters) Apply(command []byte) {
-	var set struct{ Key, Was, Is uint64 }
-	if _, err := binary.Decode(command, binary.BigEndian, &set); err == nil && c.Value(set.Key) == set.Was {
-		c.values.Store(set.Key, set.Is)
+	var key, was, is uint64
+	_, err := fmt.Sscanf(string(command), "write %d %d %d", &key, &was, &is)
+	if err == nil && c.Value(key) == was {
+		c.values.Store(key, is)
 	}
 }
 

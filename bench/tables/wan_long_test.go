@@ -29,6 +29,18 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
+// Each client has a key of its own, so generalized has no collision. Unless its leader is in the farthest
+// place, all places then wait equally long.
+func TestClientsDoNotConflict(t *testing.T) {
+	r := runner{RoundTrips: places(3).Matrix, Variants: []string{"generalized"}}
+	simulated, err := r.latencies(t.Context(), Simulated)
+	require.NoError(t, err)
+	for _, leader := range []string{"a", "b"} {
+		row := cells(simulated)[ledAt(broadcastName("generalized"), leader)]
+		require.Equal(t, []Cell{one(120), one(120), one(120)}, row, "leader in %s", leader)
+	}
+}
+
 // Real processes go round their loops in any number of places.
 func TestRealPlaces(t *testing.T) {
 	var got []Result
