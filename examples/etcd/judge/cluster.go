@@ -184,7 +184,7 @@ func (c *cluster) startOne(m *member) (err error) {
 			c.fail(lapse{fmt.Errorf("%v has ended by itself (%v): %s", m.id, command.ProcessState, why)})
 		}
 	}()
-	return nil
+	return os.Chmod(log, 0o600)
 }
 
 // reason returns the line of a log that says why its process has ended.
