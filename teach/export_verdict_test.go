@@ -82,8 +82,8 @@ func TestAnExportOfSlidesReportsItsProgressAndCanBeStopped(t *testing.T) {
 	}
 	require.Equal(t, d.do("export", "slides").Files, reply.Files)
 
-	d.ask(export)
-	require.Contains(t, d.try(teach.Request{Op: "stop"}).Notice, "stopped")
+	require.Equal(t, teach.Busy{Event: 1, Of: d.Event}, *d.ask(export).Busy)
+	require.Equal(t, "stopped at event 1", d.try(teach.Request{Op: "stop"}).Notice)
 	require.Equal(t, address, d.do("link", "").Link)
 }
 
