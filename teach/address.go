@@ -26,7 +26,10 @@ func (d *Desk) visit(fragment string, attempts ...string) error {
 		return d.replace(d.Library.checked(link))
 	}
 	s := d.storyNamed(link.Story)
-	if err := d.tell(s.Name, s.stepOf(link)-1); err != nil {
+	if s.Name == "" {
+		return fmt.Errorf("this page has no story %.40q: choose one under Stories", link.Story)
+	}
+	if err := d.tell(s, s.stepOf(link)-1); err != nil {
 		return err
 	}
 	if link.Schedule.Variant == "" || !d.story.atTask() {
@@ -73,8 +76,7 @@ func (s Story) stepOf(link Link) int {
 	return s.Earlier[min(link.Step, len(s.Earlier))-1]
 }
 
-// storyNamed finds the story with the longest name that only punctuation follows. An unknown one has only its
-// name.
+// storyNamed finds the story with the longest name that only punctuation follows. It is zero if none fits.
 func (d *Desk) storyNamed(text string) Story {
 	var found Story
 	for _, s := range d.content.Stories {
@@ -83,7 +85,6 @@ func (d *Desk) storyNamed(text string) Story {
 			found = s
 		}
 	}
-	found.Name = cmp.Or(found.Name, text)
 	return found
 }
 

@@ -14,8 +14,8 @@ import (
 
 // Stills plays a story, and returns the picture of each step with its text.
 func (l Library) Stills(s Story, words tell.Words) ([]scene.Still, error) {
-	d := &Desk{Library: l, content: Content{Stories: []Story{s}}, style: style{words: words}}
-	if err := d.tell(s.Name, 0); err != nil {
+	d := &Desk{Library: l, style: style{words: words}}
+	if err := d.tell(s, 0); err != nil {
 		return nil, err
 	}
 	stills := make([]scene.Still, len(s.Steps))

@@ -2,7 +2,6 @@ package teach
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -49,17 +48,13 @@ type Telling struct {
 }
 
 // tell opens a story at a step, from 0.
-func (d *Desk) tell(name string, step int) error {
-	n := slices.IndexFunc(d.content.Stories, func(s Story) bool { return s.Name == name })
-	if n < 0 {
-		return fmt.Errorf("this page has no story %.40q: choose one under Stories", name)
-	}
-	scenes, err := d.Library.Stage(d.content.Stories[n])
+func (d *Desk) tell(s Story, step int) error {
+	scenes, err := d.Library.Stage(s)
 	if err != nil {
 		return err
 	}
 	d.clear()
-	d.story = &telling{Story: d.content.Stories[n], scenes: scenes}
+	d.story = &telling{Story: s, scenes: scenes}
 	d.turnTo(step)
 	return nil
 }
