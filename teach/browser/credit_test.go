@@ -208,9 +208,12 @@ func TestAnOpenedLinkIsNotStored(t *testing.T) {
 	for name, opens := range map[string]func(string){"followed": p.follows, "pasted": p.pastes} {
 		p.follows("run=paxos&level=consensus")
 		opens(summerTask + "&" + ada)
-		p.presses("◀ back", "next", "Previous sentence", "Continue")
-		p.address()
-		p.refresh()
+		p.presses("◀ back", "next")
+		for _, button := range []string{"Previous sentence", "Continue"} {
+			p.tap(button)
+			p.address()
+			p.refresh()
+		}
 		require.Equal(t, "✓ Solved.", p.text(".solved"), name)
 		assert.NotRegexp(t, `do=|paxon\.done`, eval[string](p, "JSON.stringify(localStorage)"), name)
 		opens(summerTask)

@@ -1,5 +1,5 @@
 // What the browser keeps of a student's work on the stories. Each tab goes on with its own attempt at a task,
-// and the one that has changed last is stored. An attempt that has only come with a link is kept nowhere.
+// and the one that has changed last is stored. An attempt that has only come with a link is never stored.
 
 import { lecture } from "./address";
 import { ask } from "./engine";
@@ -28,7 +28,7 @@ export function attemptsToResume(isReload: boolean): string[] {
   const kept = lecture.value ? [] : [own, ...stories.map((s) => attemptAt(s.name))];
   const solved = stories.map((s) => workIn(solutionOf(s.name)));
   const unsolved = [...kept, ofAddress].filter((attempt) => !solved.includes(workIn(attempt)));
-  return [isReload ? ofAddress : "", ...unsolved].filter(Boolean);
+  return [isReload ? history.state?.shown : "", ...unsolved].filter(Boolean);
 }
 
 /** Notes whose attempt a story shows, and stores it if this tab has changed it. */
