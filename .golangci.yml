@@ -95,6 +95,7 @@ linters:
           allow:
             - $gostd
             - paxon/internal/ids$
+            - paxon/internal/pack$
             - paxon/tob/frame$
             - paxon/tob/members$
             - paxon/tob/internal

@@ -3,8 +3,8 @@ package tob
 import (
 	"slices"
 
+	"paxon/internal/pack"
 	"paxon/tob/frame"
-	"paxon/tob/internal/pack"
 	"paxon/tob/internal/pool"
 )
 

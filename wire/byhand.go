@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"paxon/internal/pack"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -23,8 +24,8 @@ type sink struct {
 	pieces []Piece
 }
 
-func (s *sink) uint(v uint64)                { s.buf = AppendUint(s.buf, v) }
-func (s *sink) array(n int)                  { s.buf = AppendArrayHeader(s.buf, n) }
+func (s *sink) uint(v uint64)                { s.buf = pack.AppendUint(s.buf, v) }
+func (s *sink) array(n int)                  { s.buf = appendArrayHeader(s.buf, n) }
 func (s *sink) bool(v bool)                  { s.buf = append(s.buf, formOf(v)) }
 func (s *sink) instance(l register.Instance) { s.uint(uint64(l)) }
 
@@ -37,10 +38,10 @@ func formOf(v bool) byte {
 
 func (s *sink) bytes(p []byte) {
 	if len(p) < s.apart || s.value != nil || len(p) == 0 {
-		s.buf = AppendBytes(s.buf, p)
+		s.buf = appendBytes(s.buf, p)
 		return
 	}
-	s.buf = appendBytesHeader(s.buf, len(p))
+	s.buf = pack.AppendBinHeader(s.buf, len(p))
 	if s.every {
 		s.pieces = append(s.pieces, Piece{len(s.buf), p})
 		return

@@ -33,7 +33,7 @@ func (s *sink) heartbeat(h omega.Heartbeat) {
 		putList(s, h.Extras, func(e omega.Extra) {
 			s.array(2)
 			s.text(e.Of)
-			s.buf = AppendBytes(s.buf, e.Bytes)
+			s.buf = appendBytes(s.buf, e.Bytes)
 		})
 	}
 }

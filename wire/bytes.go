@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"math"
+
+	"paxon/internal/pack"
 )
 
 // The first bytes of the MessagePack forms in use. The fixed forms carry the value in the
@@ -38,44 +40,16 @@ const (
 	minFixNeg   = -32
 )
 
-// AppendUint appends v in its shortest form: 1 to 9 bytes.
-func AppendUint(dst []byte, v uint64) []byte {
-	switch {
-	case v <= maxFixUint:
-		return append(dst, byte(v))
-	case v <= math.MaxUint8:
-		return append(dst, formUint8, byte(v))
-	case v <= math.MaxUint16:
-		return binary.BigEndian.AppendUint16(append(dst, formUint16), uint16(v))
-	case v <= math.MaxUint32:
-		return binary.BigEndian.AppendUint32(append(dst, formUint32), uint32(v))
-	default:
-		return binary.BigEndian.AppendUint64(append(dst, formUint64), v)
-	}
-}
-
-// AppendBytes appends p as bin, or nil for a nil p. The length may be at most 4 GiB.
-func AppendBytes(dst, p []byte) []byte {
+// appendBytes appends p as bin, or nil for a nil p. The length may be at most 4 GiB.
+func appendBytes(dst, p []byte) []byte {
 	if p == nil {
 		return append(dst, formNil)
 	}
-	return append(appendBytesHeader(dst, len(p)), p...)
+	return append(pack.AppendBinHeader(dst, len(p)), p...)
 }
 
-// appendBytesHeader appends the header of a bin of n bytes. The caller appends the bytes.
-func appendBytesHeader(dst []byte, n int) []byte {
-	switch {
-	case n <= math.MaxUint8:
-		return append(dst, formBin8, byte(n))
-	case n <= math.MaxUint16:
-		return binary.BigEndian.AppendUint16(append(dst, formBin16), uint16(n))
-	default:
-		return binary.BigEndian.AppendUint32(append(dst, formBin32), uint32(n))
-	}
-}
-
-// AppendArrayHeader appends the header of an array of n elements. The caller appends the elements.
-func AppendArrayHeader(dst []byte, n int) []byte {
+// appendArrayHeader appends the header of an array of n elements. The caller appends the elements.
+func appendArrayHeader(dst []byte, n int) []byte {
 	switch {
 	case n <= maxFixArray:
 		return append(dst, formFixArray|byte(n))
@@ -84,36 +58,6 @@ func AppendArrayHeader(dst []byte, n int) []byte {
 	default:
 		return binary.BigEndian.AppendUint32(append(dst, formArray32), uint32(n))
 	}
-}
-
-// ReadUint reads an unsigned integer in its shortest form from the beginning of b. The error
-// is a *DecodeError.
-func ReadUint(b []byte) (v uint64, rest []byte, err error) {
-	v, rest, bad := readUint(b)
-	if bad != nil {
-		return 0, nil, bad
-	}
-	return v, rest, nil
-}
-
-// ReadBytes reads a bin, or nil, from the beginning of b. The slices that it returns share the memory of b.
-// The error is a *DecodeError.
-func ReadBytes(b []byte) (p, rest []byte, err error) {
-	p, rest, bad := readBytes(b)
-	if bad != nil {
-		return nil, nil, bad
-	}
-	return p, rest, nil
-}
-
-// ReadArrayHeader reads the header of an array from the beginning of b. A length above len(rest) is an error,
-// since each element takes a byte or more. The error is a *DecodeError.
-func ReadArrayHeader(b []byte) (n int, rest []byte, err error) {
-	n, rest, bad := readArrayHeader(b)
-	if bad != nil {
-		return 0, nil, bad
-	}
-	return n, rest, nil
 }
 
 func readUint(b []byte) (uint64, []byte, *DecodeError) {

@@ -9,6 +9,8 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/stretchr/testify/require"
 	"github.com/vmihailenco/msgpack/v5"
+
+	"paxon/internal/pack"
 )
 
 // byLibraries encodes v with each library's plain interface.
@@ -32,12 +34,12 @@ func TestUintAsTheLibraries(t *testing.T) {
 		values = append(values, r.Uint64()>>r.Intn(64))
 	}
 	for _, value := range values {
-		b := AppendUint(nil, value)
+		b := pack.AppendUint(nil, value)
 		v, h := byLibraries(t, value)
 		require.Equal(t, v, b)
 		require.Equal(t, h, b)
-		got, rest, err := ReadUint(append(b, "rest"...))
-		require.NoError(t, err)
+		got, rest, bad := readUint(append(b, "rest"...))
+		require.Nil(t, bad)
 		require.Equal(t, value, got)
 		require.Equal(t, "rest", string(rest))
 	}
@@ -49,12 +51,12 @@ func TestBytesAsTheLibraries(t *testing.T) {
 		if n >= 0 {
 			value = bytes.Repeat([]byte{7}, n)
 		}
-		b := AppendBytes(nil, value)
+		b := appendBytes(nil, value)
 		v, h := byLibraries(t, value)
 		require.Equal(t, v, b)
 		require.Equal(t, h, b)
-		got, rest, err := ReadBytes(append(b, "rest"...))
-		require.NoError(t, err)
+		got, rest, bad := readBytes(append(b, "rest"...))
+		require.Nil(t, bad)
 		require.Equal(t, value, got)
 		require.Equal(t, "rest", string(rest))
 	}
@@ -62,32 +64,31 @@ func TestBytesAsTheLibraries(t *testing.T) {
 
 func TestArrayHeaderAsTheLibraries(t *testing.T) {
 	for _, n := range []int{0, 1, 15, 16, 65535, 65536} {
-		b := AppendArrayHeader(nil, n)
+		b := appendArrayHeader(nil, n)
 		for range n {
 			b = append(b, formFalse)
 		}
 		v, h := byLibraries(t, make([]bool, n))
 		require.Equal(t, v, b)
 		require.Equal(t, h, b)
-		got, rest, err := ReadArrayHeader(b)
-		require.NoError(t, err)
+		got, rest, bad := readArrayHeader(b)
+		require.Nil(t, bad)
 		require.Equal(t, n, got)
 		require.Len(t, rest, n)
 	}
 }
 
 func TestReadErrors(t *testing.T) {
-	var bad *DecodeError
 	for _, b := range [][]byte{nil, {0xcc}, {0xcc, 127}, {0xcf, 0, 0, 0, 0, 1}, {0xc0}, {0xff}} {
-		_, _, err := ReadUint(b)
-		require.ErrorAs(t, err, &bad, "%x", b)
+		_, _, bad := readUint(b)
+		require.NotNil(t, bad, "%x", b)
 	}
 	for _, b := range [][]byte{nil, {0xc4}, {0xc4, 1}, {0xc5, 0, 255}, {0xc6, 255, 255, 255, 255}, {0xa0}} {
-		_, _, err := ReadBytes(b)
-		require.ErrorAs(t, err, &bad, "%x", b)
+		_, _, bad := readBytes(b)
+		require.NotNil(t, bad, "%x", b)
 	}
 	for _, b := range [][]byte{nil, {0x91}, {0xdc, 0, 15}, {0xdd, 255, 255, 255, 255}, {0xc0}, {0x80}} {
-		_, _, err := ReadArrayHeader(b)
-		require.ErrorAs(t, err, &bad, "%x", b)
+		_, _, bad := readArrayHeader(b)
+		require.NotNil(t, bad, "%x", b)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
 
+	"paxon/internal/pack"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -21,12 +22,12 @@ func AppendMessage(b []byte, sequence uint64, size int, signed bool) []byte {
 	if signed {
 		array++
 	}
-	return appendLength(appendUint(append(b, array), sequence), msgpcode.Bin8, size)
+	return pack.AppendBinHeader(pack.AppendUint(append(b, array), sequence), size)
 }
 
 // AppendSignature appends the last element of a signed message.
 func AppendSignature(b, signature []byte) []byte {
-	return append(appendLength(b, msgpcode.Bin8, len(signature)), signature...)
+	return append(pack.AppendBinHeader(b, len(signature)), signature...)
 }
 
 // ParseMessage reads a message without a signature.
@@ -40,7 +41,7 @@ func ParseMessage(b []byte) (sequence uint64, payload []byte, length int) {
 
 // AppendAnswer appends the answer to a message of a stream.
 func AppendAnswer(b []byte, sequence uint64, status string, at tob.Position) []byte {
-	b = appendUint(append(b, msgpcode.FixedArrayLow|4), sequence)
+	b = pack.AppendUint(append(b, msgpcode.FixedArrayLow|4), sequence)
 	return appendPosition(appendString(b, status), at)
 }
 
@@ -57,7 +58,7 @@ func ParseAnswer(b []byte) (sequence uint64, status []byte, p tob.Position, leng
 // AppendDelivery appends a delivery up to its payload, which has size bytes and must follow.
 func AppendDelivery(b []byte, at tob.Position, client string, sequence uint64, size int) []byte {
 	b = appendString(appendPosition(append(b, msgpcode.FixedArrayLow|5), at), client)
-	return appendLength(appendUint(b, sequence), msgpcode.Bin8, size)
+	return pack.AppendBinHeader(pack.AppendUint(b, sequence), size)
 }
 
 // ParseDelivery reads a delivery.
@@ -72,7 +73,7 @@ func ParseDelivery(b []byte) (p tob.Position, client []byte, sequence uint64, pa
 }
 
 func appendPosition(b []byte, p tob.Position) []byte {
-	return appendUint(appendUint(b, uint64(p.Instance)), uint64(p.Offset))
+	return pack.AppendUint(pack.AppendUint(b, uint64(p.Instance)), uint64(p.Offset))
 }
 
 func positionAt(b []byte, at int) (p tob.Position, next int) {

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"iter"
 
+	"paxon/internal/pack"
 	"paxon/register"
-	"paxon/tob/internal/pack"
 )
 
 // A batch is the value that consensus decides in an instance: frames, one behind the other, or a no-op.

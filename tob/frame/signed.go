@@ -4,9 +4,9 @@ import (
 	"crypto/sha256"
 	"slices"
 
+	"paxon/internal/pack"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/pack"
 )
 
 // A signed frame is an array of 8: that of a run with any count, and the signature as a last binary. The key

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"paxon/internal/ids"
+	"paxon/internal/pack"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/pack"
 )
 
 // A configuration as bytes is a MessagePack array of ConfigurationFormat and a binary. The binary has the

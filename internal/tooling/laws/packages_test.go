@@ -22,7 +22,7 @@ var protocols = []string{
 	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar", "paxon/tob/frame",
 	"paxon/tob/members", "paxon/tob/internal/...", "paxon/omega/failover", "paxon/internal/report",
 	"paxon/internal/steward", "paxon/internal/ids", "paxon/internal/traced", "paxon/internal/flight",
-	"paxon/internal/hidden", "paxon/internal/logtail", "paxon/internal/claims",
+	"paxon/internal/hidden", "paxon/internal/logtail", "paxon/internal/claims", "paxon/internal/pack",
 	"paxon/internal/killboard/brokenconsensus", "paxon/internal/killboard/brokentable",
 }
 

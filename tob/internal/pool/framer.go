@@ -3,9 +3,9 @@ package pool
 import (
 	"slices"
 
+	"paxon/internal/pack"
 	"paxon/process"
 	"paxon/tob/frame"
-	"paxon/tob/internal/pack"
 )
 
 // Framer makes frames, and puts them one behind the other into shared pieces of memory. A batch of

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/tob/internal/pack"
+	"paxon/internal/pack"
 )
 
 func TestAnIntegerHasItsShortestForm(t *testing.T) {
