@@ -13,10 +13,10 @@ func NewHistogram() *hdrhistogram.Histogram {
 }
 
 // Record adds a latency. One of more than an hour counts as an hour.
-func Record(h *hdrhistogram.Histogram, d time.Duration) error { return RecordAll(h, d, 1) }
+func Record(h *hdrhistogram.Histogram, d time.Duration) error { return recordAll(h, d, 1) }
 
-// RecordAll is Record for several messages with the same latency.
-func RecordAll(h *hdrhistogram.Histogram, d time.Duration, times int) error {
+// recordAll is Record for several messages with the same latency.
+func recordAll(h *hdrhistogram.Histogram, d time.Duration, times int) error {
 	return h.RecordValues(min(int64(d), h.HighestTrackableValue()), int64(times))
 }
 

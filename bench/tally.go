@@ -30,7 +30,7 @@ func (t *tally) record(kind Kind, latency time.Duration, times int) error {
 	if *h == nil {
 		*h = NewHistogram()
 	}
-	return RecordAll(*h, latency, times)
+	return recordAll(*h, latency, times)
 }
 
 // answer counts answers that come at a time since the beginning of the measurement.

@@ -48,7 +48,7 @@ func (t *timeline) add(now, latency time.Duration, times int) error {
 		t.counts[now/t.width] += int64(times)
 		return nil
 	}
-	return RecordAll(t.open, latency, times)
+	return recordAll(t.open, latency, times)
 }
 
 // pass notes how long there was no answer until now.

@@ -16,7 +16,7 @@ import (
 
 // Bounds of a search with a liar.
 const (
-	MaxViews    = 4
+	maxViews    = 4
 	maxWithLiar = 10 // Processes. No Byzantine variant has f = 1 with more.
 )
 
@@ -86,9 +86,9 @@ func (b LiarBounds) check(v seasons.Variant) error {
 			b.Processes, v.Name, v.Liars(b.Processes))
 	case b.Liar < 1 || int(b.Liar) > b.Processes:
 		return fmt.Errorf("liar %d: expected 1 to %d", b.Liar, b.Processes)
-	case len(b.Views) == 0 || len(b.Views) > MaxViews || b.Views[0] != 1 || !slices.IsSorted(b.Views) ||
+	case len(b.Views) == 0 || len(b.Views) > maxViews || b.Views[0] != 1 || !slices.IsSorted(b.Views) ||
 		len(slices.Compact(slices.Clone(b.Views))) < len(b.Views):
-		return fmt.Errorf("views %d: expected up to %d, ascending from 1", b.Views, MaxViews)
+		return fmt.Errorf("views %d: expected up to %d, ascending from 1", b.Views, maxViews)
 	}
 	return nil
 }

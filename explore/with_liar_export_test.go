@@ -40,7 +40,7 @@ func LyingOrbits(c Config) (states, orbits int) {
 
 // deeds are the messages of each correct process, and the decided values.
 type deeds struct {
-	said    [maxWithLiar][MaxViews][kinds]set
+	said    [maxWithLiar][maxViews][kinds]set
 	decided set
 }
 

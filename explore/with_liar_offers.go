@@ -41,7 +41,7 @@ type world struct {
 }
 
 // proofs says for which values the signatures exist, in each view.
-type proofs [MaxViews]struct {
+type proofs [maxViews]struct {
 	opened    uint8 // An opening that forces the value.
 	proposed  uint8 // The leader's signature.
 	certified uint8 // A quorum of VERIFYs, with the liar's.

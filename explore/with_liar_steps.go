@@ -23,7 +23,7 @@ type stance struct {
 	stored   store
 	// resigned is the view that the process led when it crashed, as long as it stays in that view.
 	resigned process.View
-	said     [MaxViews][kinds]set
+	said     [maxViews][kinds]set
 	letters  []letter // One for each member of said.
 
 	onTopic memo[topicKey, []*outcome]
@@ -86,7 +86,7 @@ type liarStep struct {
 	running
 	from    *stance
 	offer   offer
-	said    [MaxViews][kinds]set
+	said    [maxViews][kinds]set
 	letters []letter
 	decides set
 	fault   *sim.Violation

@@ -136,9 +136,9 @@ func TestConfigOfACatalog(t *testing.T) {
 	c, err := ReadConfigIn(of, path)
 	require.NoError(t, err)
 	require.Equal(t, "fall+near=2", c.Composition.Name)
-	text, err := ExplainConfigIn(of, path)
+	loaded, err := LoadConfigIn(of, Source{File: path})
 	require.NoError(t, err)
-	require.Contains(t, text, "variant: 'fall+near=2'\n")
+	require.Contains(t, loaded.Explain(), "variant: 'fall+near=2'")
 
 	_, err = ReadConfigIn(nil, path)
 	require.ErrorContains(t, err, `node.yaml:3: variant: "near+fall": expected one of crash-stop, `)

@@ -150,15 +150,6 @@ func LoadConfigIn(c *catalog.Catalog, from Source) (Loaded[Config], error) {
 	return Load(from, "a node.yaml", composed(c))
 }
 
-// ExplainConfigIn is Explain for a node.yaml that ReadConfigIn reads.
-func ExplainConfigIn(c *catalog.Catalog, path string) (string, error) {
-	config, given, err := readFile(path, "a node.yaml", composed(c))
-	if err != nil {
-		return "", err
-	}
-	return settings.Encode(config.Complete(), given), nil
-}
-
 // composed sets the Composition of a configuration to the variant that the catalog has under that name.
 func composed(of *catalog.Catalog) func(c *Config) error {
 	return func(c *Config) error {

@@ -63,9 +63,9 @@ type Layout struct {
 	Order []int
 }
 
-// Layouts has a layout for each place of p1, which leads. The others are numbered by their distance from p1,
+// layouts has a layout for each place of p1, which leads. The others are numbered by their distance from p1,
 // because seasons that pick a quorum prefer low numbers.
-func Layouts(m rtt.Matrix) (all []Layout) {
+func layouts(m rtt.Matrix) (all []Layout) {
 	for leader, distance := range m.Times {
 		order := []int{leader}
 		for place := range m.Names {

@@ -100,7 +100,7 @@ func (f formula) in(l Layout) (all Latencies) {
 }
 
 func (f formula) best(m rtt.Matrix) (Layout, Latencies) {
-	l := least(Layouts(m), func(l Layout) float64 { return f.in(l).Mean() })[0]
+	l := least(layouts(m), func(l Layout) float64 { return f.in(l).Mean() })[0]
 	return l, f.in(l)
 }
 

@@ -26,7 +26,7 @@ func TestStatistics(t *testing.T) {
 
 func TestAnotherVariantDeviatesFromAModel(t *testing.T) {
 	places := rtt.CASPaxos()
-	_, share, err := Models(3)[0].Deviation(Cluster{Variant: seasons.Paxos(), Layout: Layouts(places)[0]})
+	_, share, err := Models(3)[0].Deviation(Cluster{Variant: seasons.Paxos(), Layout: layouts(places)[0]})
 	require.NoError(t, err)
 	require.InDelta(t, 1, share, 1e-9, "phase 1 doubles the latency at the leader")
 }

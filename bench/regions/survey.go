@@ -138,7 +138,7 @@ func survey(m rtt.Matrix, v seasons.Variant, bound float64) (Result, error) {
 
 // bestAlone has the layouts with the least mean alone, of those in which the variant elects p1.
 func bestAlone(m rtt.Matrix, v seasons.Variant) (all []Result, err error) {
-	for _, l := range Layouts(m) {
+	for _, l := range layouts(m) {
 		r := Result{Cluster: Cluster{Variant: v, Layout: l}}
 		if r.Alone, err = r.Cluster.Alone(); err == nil {
 			all = append(all, r)

@@ -22,11 +22,11 @@ func simulatedName(table string) string { return table + "-simulated" }
 
 // simulateAndJudge returns the simulated rows of a table, and the verdicts on its claims.
 func simulateAndJudge(table string) (rows []Row, all []expected.Verdict, err error) {
-	simulate, claims := SimulateLatencies, claimsOfLatencies
+	simulate, claims := simulateLatencies, claimsOfLatencies
 	switch table {
 	case "wan":
 	case "isolation":
-		simulate, claims = SimulateIsolation, claimsOfIsolation
+		simulate, claims = simulateIsolation, claimsOfIsolation
 	case regionsTable:
 		return simulateRegions(new(runner).surveys())
 	default:

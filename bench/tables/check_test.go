@@ -9,7 +9,7 @@ import (
 )
 
 // simulatedLatencies runs the simulation once for all tests, which must not change its rows.
-var simulatedLatencies = sync.OnceValues(SimulateLatencies)
+var simulatedLatencies = sync.OnceValues(simulateLatencies)
 
 func TestClaimsFailForOtherRows(t *testing.T) {
 	simulated, err := simulatedLatencies()

@@ -61,8 +61,8 @@ const phases = 5
 // promised is how many registers process 1 has the promises for, beside that of its client.
 const promised = 100
 
-// SimulateIsolation returns the rows of §3.3 in virtual time.
-func SimulateIsolation() (rows []Row, err error) {
+// simulateIsolation returns the rows of §3.3 in virtual time.
+func simulateIsolation() (rows []Row, err error) {
 	return new(runner).isolations(context.Background(), Simulated)
 }
 

@@ -10,8 +10,8 @@ import (
 	"paxon/seasons"
 )
 
-// SimulateLatencies returns the rows of §3.2 in virtual time.
-func SimulateLatencies() (rows []Row, err error) {
+// simulateLatencies returns the rows of §3.2 in virtual time.
+func simulateLatencies() (rows []Row, err error) {
 	return new(runner).latencies(context.Background(), Simulated)
 }
 

@@ -12,7 +12,7 @@ import (
 // No client waits for CASPaxos longer than a round of its loop takes, whoever is isolated. Those of
 // a broadcast wait for the next leader if it is the leader.
 func TestSimulatedIsolation(t *testing.T) {
-	simulated, err := SimulateIsolation()
+	simulated, err := simulateIsolation()
 	require.NoError(t, err)
 	text := map[string]string{}
 	for _, r := range simulated {

@@ -41,7 +41,7 @@ func FormatFor(user int, dir string, l Layout) (err error) {
 			return &FormattedError{dir}
 		}
 	}
-	h := header{Format: FormatVersion, Layout: l, Name: rand.Text(), Boot: boot()}
+	h := header{Format: formatVersion, Layout: l, Name: rand.Text(), Boot: boot()}
 	for h.Number = 1; h.Number <= l.Segments && err == nil; h.Number++ {
 		err = writeEmpty(segmentPath(dir, h.Number)+".new", h)
 	}

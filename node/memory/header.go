@@ -10,8 +10,8 @@ import (
 	"paxon/process"
 )
 
-// FormatVersion is the format of segment files that this build writes and opens.
-const FormatVersion = 1
+// formatVersion is the format of segment files that this build writes and opens.
+const formatVersion = 1
 
 // A segment file begins with a header. Its first line is JSON, and its last cache line has the permission.
 const (
@@ -88,7 +88,7 @@ func parseHeader(path string, beginning []byte) (h header, err error) {
 	if sum := durable.ChecksumOf(line, h.Checksum); sum != h.Checksum {
 		return h, &CorruptError{path, fmt.Sprintf("its checksum is %q, expected %q", h.Checksum, sum)}
 	}
-	if err := mismatch(path, "format", h.Format, FormatVersion, "use a later build"); err != nil {
+	if err := mismatch(path, "format", h.Format, formatVersion, "use a later build"); err != nil {
 		return h, err
 	}
 	if err := h.check(); err != nil {

@@ -157,13 +157,13 @@ func TestLostSegmentNeverAnswers(t *testing.T) {
 }
 
 func FuzzHeader(f *testing.F) {
-	line, err := header{Format: FormatVersion, Layout: layout(), Number: 1}.encode()
+	line, err := header{Format: formatVersion, Layout: layout(), Number: 1}.encode()
 	require.NoError(f, err)
 	f.Add(line)
 	f.Fuzz(func(t *testing.T, beginning []byte) {
 		if h, err := parseHeader("segment", beginning); err == nil {
 			assert.NoError(t, h.check())
-			assert.Equal(t, FormatVersion, h.Format)
+			assert.Equal(t, formatVersion, h.Format)
 		}
 	})
 }

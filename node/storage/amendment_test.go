@@ -62,7 +62,7 @@ func TestOnlyStampRaisesTheFormat(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)
 	require.Equal(t, 4, formatOf(t, fs))
-	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = FormatVersion }))
+	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = formatVersion }))
 	require.NoError(t, s.Close())
 	s = openTest(t, fs)
 	require.Equal(t, 2, formatOf(t, fs))
@@ -74,7 +74,7 @@ func TestOnlyStampRaisesTheFormat(t *testing.T) {
 func TestALaterFormatIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)
-	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = MarkedVersion + 1 }))
+	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = markedVersion + 1 }))
 	require.NoError(t, s.Close())
 	const refusal = "format 5, not to format 2 to 4: keep the directory"
 	_, err := Open(testDir, testIdentity, testOptions(fs))

@@ -32,7 +32,7 @@ type header struct {
 }
 
 func (h header) encode() []byte {
-	p := binary.LittleEndian.AppendUint32([]byte{kindHeader, FormatVersion}, h.number)
+	p := binary.LittleEndian.AppendUint32([]byte{kindHeader, formatVersion}, h.number)
 	p = binary.LittleEndian.AppendUint64(p, h.first)
 	p = binary.AppendUvarint(p, uint64(len(h.closed)))
 	before := closedSegment{}
@@ -55,9 +55,9 @@ func (h header) encode() []byte {
 
 func decodeHeader(p []byte) (header, error) {
 	d := decoder{p: p}
-	if kind, format := d.byte(), d.byte(); kind != kindHeader || format != FormatVersion {
+	if kind, format := d.byte(), d.byte(); kind != kindHeader || format != formatVersion {
 		return header{}, fmt.Errorf("a record of kind %d and format %d where a header of "+
-			"format %d is expected", kind, format, FormatVersion)
+			"format %d is expected", kind, format, formatVersion)
 	}
 	h := header{number: d.uint32(), first: d.uint64()}
 	before := closedSegment{}

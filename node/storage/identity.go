@@ -14,10 +14,10 @@ import (
 // The formats of a directory. This build opens all of them. Each includes those before it: with 3 the log may
 // have amendments, and with 4 the history may need the second rule for a full table of clients.
 const (
-	// FormatVersion is the first format, and that of the header of each segment.
-	FormatVersion = 2
-	// MarkedVersion is the format of a new directory. Storage.Stamp gives it to an older one.
-	MarkedVersion = 4
+	// formatVersion is the first format, and that of the header of each segment.
+	formatVersion = 2
+	// markedVersion is the format of a new directory. Storage.Stamp gives it to an older one.
+	markedVersion = 4
 )
 
 // Identity says whose directory it is.
@@ -84,10 +84,10 @@ func (f identityFile) check(dir string, id Identity) error {
 
 // checkFormat returns an error unless this build can read the directory dir.
 func (f identityFile) checkFormat(dir string) error {
-	if FormatVersion <= f.Format && f.Format <= MarkedVersion {
+	if formatVersion <= f.Format && f.Format <= markedVersion {
 		return nil
 	}
-	known := fmt.Sprintf("%d to %d", FormatVersion, MarkedVersion)
+	known := fmt.Sprintf("%d to %d", formatVersion, markedVersion)
 	return &IdentityError{Dir: dir, Field: "format", Found: strconv.Itoa(f.Format), Wanted: known}
 }
 
@@ -127,12 +127,12 @@ func (i *identity) change(by func(*identityFile)) error {
 	return nil
 }
 
-// Stamp gives the directory the format MarkedVersion, and writes down the format of the records if the
+// Stamp gives the directory the format markedVersion, and writes down the format of the records if the
 // directory does not tell it. Call it after all records were read, and before any is put. Called earlier, it
 // could lock out the build that wrote the records, for the sake of one that cannot read them.
 func (s *Storage) Stamp() error {
 	return s.identity.change(func(f *identityFile) {
-		f.Format = MarkedVersion
+		f.Format = markedVersion
 		f.Records = cmp.Or(f.Records, s.recordsForm)
 	})
 }

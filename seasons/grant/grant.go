@@ -39,7 +39,7 @@ func apply(regular seasons.Variant, wrap func(Regions) Regions) seasons.Variant 
 	) register.Array {
 		r := seasons.Meet[registers](h)
 		*r = registers{
-			Array: regular.Registers(h, net, c), regions: wrap(RegionsOf(h.Disks, net.Self(), h.Incarnation)),
+			Array: regular.Registers(h, net, c), regions: wrap(regionsOf(h.Disks, net.Self(), h.Incarnation)),
 			witness: h.Witness, own: register.Round{Process: net.Self(), Incarnation: h.Incarnation},
 			instances: map[register.Instance]*instance{},
 		}

@@ -21,9 +21,9 @@ type Regions interface {
 	Store(region int, key uint64, block register.Copy, done func(holder register.Round)) (cancel func())
 }
 
-// RegionsOf gives permissions to the disks of an incarnation. Slots use those of their memory. Other disks
+// regionsOf gives permissions to the disks of an incarnation. Slots use those of their memory. Other disks
 // keep them in blocks, which takes one more read for each store.
-func RegionsOf(disks process.Disks[register.Copy], self process.ID, i process.Incarnation) Regions {
+func regionsOf(disks process.Disks[register.Copy], self process.ID, i process.Incarnation) Regions {
 	if s, ok := disks.(*slots.Slots); ok {
 		return inMemory{s}
 	}
