@@ -302,6 +302,7 @@ linters:
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/tooling/launch/*.go" # Writes configurations, for commands.
+            - "!${config-path}/internal/journal/*.go" # The state machine of the torture, with its file.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
             - "!${config-path}/internal/origin/*.go" # Keeps files, for node and machine.

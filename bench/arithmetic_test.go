@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/links"
+	"paxon/internal/tooling/links"
 	"paxon/process"
 )
 

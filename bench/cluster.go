@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"paxon/bench/links"
+	"paxon/internal/tooling/links"
 	"paxon/internal/wait"
 	"paxon/process"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/bench/links"
+	"paxon/internal/tooling/links"
 	"paxon/node"
 	"paxon/node/disks"
 	"paxon/process"

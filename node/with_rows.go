@@ -3,8 +3,8 @@ package node
 import (
 	"fmt"
 
+	"paxon/internal/rows"
 	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/seasons"
 	"paxon/seasons/table"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"paxon/bench"
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 	"paxon/client"
 	"paxon/node"
 	"paxon/node/api"

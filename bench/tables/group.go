@@ -8,8 +8,8 @@ import (
 
 	"github.com/sirupsen/logrus"
 
-	"paxon/bench/links"
 	"paxon/internal/ports"
+	"paxon/internal/tooling/links"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 )
 
 // MemoryTable is the name of the table that compares shared memory with sockets. MemorySize is its usual size

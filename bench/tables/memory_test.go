@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 )
 
 func TestMemoryTable(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"paxon/bench"
 	"paxon/bench/internal/fulldisk"
 	"paxon/bench/internal/journal"
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 	"paxon/bench/rtt"
 	"paxon/internal/text"
 	"paxon/seasons/catalog"

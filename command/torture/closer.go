@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"paxon/command/torture/journal"
 	"paxon/history/journals"
+	"paxon/internal/journal"
 	"paxon/seasons"
 )
 

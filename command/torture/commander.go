@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"paxon/command/torture/journal"
 	"paxon/history/journals"
+	"paxon/internal/journal"
 )
 
 // Behaviour of the commanders.

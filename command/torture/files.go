@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"slices"
 
-	"paxon/command/torture/journal"
+	"paxon/internal/journal"
 	"paxon/internal/owner"
 	"paxon/process"
 )

@@ -3,8 +3,8 @@ package torture
 import (
 	"time"
 
-	"paxon/bench/links"
 	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/links"
 	"paxon/process"
 )
 

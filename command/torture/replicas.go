@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
-	"paxon/command/torture/journal"
 	"paxon/history"
 	"paxon/history/journals"
+	"paxon/internal/journal"
 	"paxon/machine"
 	"paxon/tob"
 )

@@ -17,8 +17,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/command/torture/journal"
 	"paxon/history/journals"
+	"paxon/internal/journal"
 	"paxon/machine"
 	"paxon/process"
 	"paxon/seasons"

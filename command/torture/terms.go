@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
-	"paxon/command/torture/journal"
 	"paxon/history/journals"
+	"paxon/internal/journal"
 )
 
 // nearBy is how far the agreed time may be from the true one.

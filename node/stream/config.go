@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
+	"paxon/internal/rows"
 	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/process"
 	"paxon/seasons/table"
 )

@@ -11,7 +11,7 @@
 // examples/sequencer is a whole program, and docs/memory.md is the manual.
 //
 //	Implements   a host for table.Log, with heartbeats and a choice of the leader
-//	Uses         seasons/table, node/rows, node/memory
+//	Uses         seasons/table, internal/rows, node/memory
 //	Requests     Format, Open, Broadcast, BroadcastAll, Leader, Close
 //	Indications  Config.Deliver, Config.LeaderChanged, Config.Suspected, Done
 //

@@ -3,7 +3,7 @@ package stream
 import (
 	"time"
 
-	"paxon/node/rows"
+	"paxon/internal/rows"
 )
 
 // busyPolls is how many polls in vain follow each other without a system call. They take about as long as the

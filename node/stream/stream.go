@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/rows"
 	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/process"
 	"paxon/seasons/table"
 )

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/durable"
+	"paxon/internal/rows"
 	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/node/stream"
 	"paxon/process"
 	"paxon/seasons/table"

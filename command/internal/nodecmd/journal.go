@@ -6,7 +6,7 @@ import (
 	"net"
 	"net/http"
 
-	"paxon/command/torture/journal"
+	"paxon/internal/journal"
 	"paxon/node"
 )
 

@@ -11,7 +11,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/nodecmd"
 	"paxon/command/internal/shell"
-	"paxon/command/torture/journal"
+	"paxon/internal/journal"
 	"paxon/node"
 )
 

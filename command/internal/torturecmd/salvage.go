@@ -9,7 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 
-	"paxon/command/torture/journal"
+	"paxon/internal/journal"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/process"

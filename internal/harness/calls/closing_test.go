@@ -74,6 +74,7 @@ func TestEachPublicCloseHasAnOpener(t *testing.T) {
 	})
 	require.NoError(t, err)
 	listed := slices.AppendSeq(slices.Collect(maps.Keys(openers)), maps.Keys(elsewhere))
+	listed = slices.DeleteFunc(listed, func(name string) bool { return strings.HasPrefix(name, "internal/") })
 	assert.ElementsMatch(t, slices.Compact(slices.Sorted(slices.Values(found))), listed)
 }
 

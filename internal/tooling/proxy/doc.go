@@ -2,7 +2,7 @@
 // connections and their goroutines. Its user decides what happens to the bytes.
 //
 //	Implements   Proxy, with a Route for each listener; Relay, whose target can change
-//	Used by      bench/links for delays and faults, and tests that restart processes
+//	Used by      internal/tooling/links for delays and faults, and tests that restart processes
 //
 // Properties:
 //

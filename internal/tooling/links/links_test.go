@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/links"
+	"paxon/internal/tooling/links"
 )
 
 // echo sends back what it gets, on one connection after the other.

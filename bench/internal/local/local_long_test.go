@@ -5,7 +5,7 @@ package local_test
 import (
 	"testing"
 
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 )
 
 func TestEachContender(t *testing.T) { measure(t, local.Contenders()) }

@@ -10,8 +10,8 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/rows"
 	"paxon/node"
-	"paxon/node/rows"
 	"paxon/node/stream"
 	"paxon/omega"
 	"paxon/process"

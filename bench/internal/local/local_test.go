@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
-	"paxon/bench/local"
+	"paxon/bench/internal/local"
 )
 
 func TestMain(m *testing.M) {

@@ -9,8 +9,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/rows"
 	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/process"
 )
 
