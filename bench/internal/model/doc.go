@@ -3,7 +3,7 @@
 //	Implements   Cluster: a machine for each process, on a sim.World; Costs
 //	Uses         seasons, for the parts; wire, for the sizes of packets and records; internal/sending, for
 //	             the rules by which a real host writes and delays packets
-//	Used by      paxon bench --simulated, the figures of the paper, the simulated tables, and package regions
+//	Used by      paxon bench --simulated, the figures of the paper, the simulated tables, package regions
 //	Requests     Start(config), Offer(load), Run(until), Used, Kill(p), Slow(p), Isolate(p), Reopen(p)
 //	Indications  Load.Answered, Load.Read, Load.Stable
 //

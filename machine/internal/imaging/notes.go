@@ -15,8 +15,8 @@ import (
 // (exact.go), and the unused fields (unused.go). A digest leaves them out. Most maps need none. They follow
 // the entries as a trailer, unless carriers take them (carrier.go):
 //
-//	their length, notesFormat, then for each entry with a note: how many entries without one precede it since
-//	the last such entry, and its note, or nil if that is the same as the last one
+//	their length, notesFormat, then for each entry with a note: how many entries without one precede it
+//	since the last such entry, and its note, or nil if that is the same as the last one
 const (
 	notesFormat = 1
 	lengthBytes = 8
