@@ -42,11 +42,7 @@ func (e *editing) scheduleEdits() {
 
 // after does something within a time, unless the faults have healed by then.
 func (e *editing) after(most time.Duration, do func()) {
-	e.world.At(time.Duration(e.draws.Int64N(int64(most))), func() {
-		if !e.healed {
-			do()
-		}
-	})
+	e.unlessHealed(time.Duration(e.draws.Int64N(int64(most))), do)
 }
 
 func (e *editing) oneIn(n int) bool { return e.draws != nil && !e.healed && e.draws.IntN(n) == 0 }

@@ -2,9 +2,9 @@ package sim
 
 import (
 	"math/rand/v2"
-	"slices"
 	"time"
 
+	"paxon/internal/ids"
 	"paxon/process"
 )
 
@@ -12,21 +12,24 @@ import (
 // of its own.
 type upsetting struct {
 	*runner
-	draws *rand.Rand
+	dice
 }
+
+// dice are the random source of one part of a run.
+type dice struct{ draws *rand.Rand }
 
 // drawFailover gives a run failover, if its seed has that.
 func (r *runner) drawFailover(seed uint64) {
 	if r.config.FailsOver(seed) {
-		r.upsets = &upsetting{r, rng(seed, 13)}
+		r.upsets = &upsetting{r, dice{rng(seed, 13)}}
 	}
 }
 
-func (u *upsetting) oneIn(n int) bool { return u.draws.IntN(n) == 0 }
+func (d dice) oneIn(n int) bool { return d.draws.IntN(n) == 0 }
 
 // upTo draws a time above 0.
-func (u *upsetting) upTo(most time.Duration) time.Duration {
-	return 1 + time.Duration(u.draws.Int64N(int64(most)))
+func (d dice) upTo(most time.Duration) time.Duration {
+	return 1 + time.Duration(d.draws.Int64N(int64(most)))
 }
 
 // sometime does something before the faults heal, up to so many times.
@@ -94,11 +97,17 @@ func (u *upsetting) victim() process.ID {
 // elects is the leader as a process sees it, 0 if it sees none or has no election.
 func (h *Host) elects() process.ID {
 	if a, has := h.actor.(interface{ Leader() (process.ID, bool) }); has {
-		if leader, elected := a.Leader(); elected {
-			return leader
-		}
+		return orZero(a.Leader())
 	}
 	return 0
+}
+
+// orZero is the output of a leader election, 0 for no leader.
+func orZero(leader process.ID, elected bool) process.ID {
+	if !elected {
+		return 0
+	}
+	return leader
 }
 
 // hint gives a process a hint about another one. Each is recorded, so that a replay has the same events.
@@ -127,10 +136,9 @@ func (u *upsetting) hintFalsely(pause time.Duration) {
 	}
 	u.world.At(u.upTo(pause), func() {
 		about := u.victim()
-		isAbout := func(p process.ID) bool { return p == about }
-		others := slices.DeleteFunc(slices.Clone(u.present()), isAbout)
+		others := ids.Without(u.present(), []process.ID{about})
 		if len(others) == 0 {
-			others = slices.DeleteFunc(slices.Clone(u.world.all), isAbout)
+			others = allBut(u.world.all, about)
 		}
 		u.hint(u.one(others), about)
 		u.hintFalsely(pause)

@@ -1,10 +1,8 @@
 package sim
 
 import (
-	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"time"
 
 	"paxon/process"
@@ -105,11 +103,14 @@ func (r *runner) Disk(p process.ID) time.Duration {
 }
 
 // stalled is for how long the disk of a process still hangs.
-func (r *runner) stalled(p process.ID) time.Duration {
+func (r *runner) stalled(p process.ID) time.Duration { return r.remaining(r.faults.stalled[p]) }
+
+// remaining is for how long a fault that ends at some time still lasts.
+func (r *runner) remaining(end time.Duration) time.Duration {
 	if r.healed {
 		return 0
 	}
-	return max(0, r.faults.stalled[p]-r.world.now)
+	return max(0, end-r.world.now)
 }
 
 // Survives is Driver.
@@ -127,9 +128,6 @@ func (r *runner) Survives(_ process.ID, underWay int) int {
 
 // crashOne crashes one process, or all. They restart after a while, if the variant recovers.
 func (r *runner) crashOne() {
-	if r.healed {
-		return
-	}
 	if r.faults.blackout && r.plan.recovers && r.random.IntN(3) == 0 {
 		for _, p := range r.world.all {
 			r.crash(p)
@@ -172,13 +170,18 @@ func (r *runner) mayStart(p process.ID) bool {
 	return !r.world.Host(p).up && (r.edits == nil || !r.gone[p] && !r.edits.left[p])
 }
 
+// start starts a process if it may, and reports whether it has.
+func (r *runner) start(p process.ID) bool {
+	if !r.mayStart(p) {
+		return false
+	}
+	r.world.Start(p)
+	return true
+}
+
 // recover restarts a process after a while, unless the faults have healed before.
 func (r *runner) recover(p process.ID, down time.Duration) {
-	r.world.At(down, func() {
-		if !r.healed && r.mayStart(p) {
-			r.world.Start(p)
-		}
-	})
+	r.unlessHealed(down, func() { r.start(p) })
 	r.world.events.agenda.plan(Intervention{Act: ActStart, Process: p}, 0)
 }
 
@@ -197,9 +200,6 @@ func (r *runner) mayCrash(p process.ID) bool {
 
 // partition cuts links for a while: all between two groups, or one direction of one link.
 func (r *runner) partition() {
-	if r.healed {
-		return
-	}
 	var links []Link
 	cut := func(from, to process.ID) { links = append(links, Link{from, to}) }
 	if r.random.IntN(2) == 0 {
@@ -216,15 +216,16 @@ func (r *runner) partition() {
 
 // cut breaks links, and mends them after a while.
 func (r *runner) cut(links []Link, length time.Duration) {
-	for _, l := range links {
-		r.world.Cut(l.From, l.To, true)
-	}
-	r.world.At(length, func() {
-		for _, l := range links {
-			r.world.Cut(l.From, l.To, false)
-		}
-	})
+	r.world.cutAll(links, true)
+	r.world.At(length, func() { r.world.cutAll(links, false) })
 	r.world.events.agenda.plan(Intervention{Act: ActMend, Links: links}, 0)
+}
+
+// cutAll breaks or mends some links.
+func (w *World) cutAll(links []Link, broken bool) {
+	for _, l := range links {
+		w.Cut(l.From, l.To, broken)
+	}
 }
 
 // split cuts all links between two groups, or all from the one to the other.
@@ -312,40 +313,16 @@ func (r *runner) heal() {
 	}
 }
 
-// FaultNames are the kinds of fault as ParseFaults takes them, in the order of Faults. See also UpsetNames.
+// FaultNames are the kinds of fault as WithFaults takes them, in the order of Faults. See also UpsetNames.
 func FaultNames() []string {
 	return []string{"loss", "duplicates", "delay", "old", "partitions", "crashes", "disks"}
 }
 
-// ParseFaults reads a list of kinds of fault separated by commas, or "all", or "none".
-func ParseFaults(list string) (Faults, error) {
-	switch list {
-	case "all":
-		return AllFaults(), nil
-	case "none":
-		return Faults{}, nil
-	}
-	var f Faults
-	for name := range strings.SplitSeq(list, ",") {
-		switch name {
-		case "loss":
-			f.Loss = true
-		case "duplicates":
-			f.Duplicates = true
-		case "delay":
-			f.Delay = true
-		case "old":
-			f.Old = true
-		case "partitions":
-			f.Partitions = true
-		case "crashes":
-			f.Crashes = true
-		case "disks":
-			f.Disks = true
-		default:
-			return Faults{}, fmt.Errorf("unknown fault %q: expected all, none, or some of %s, "+
-				"separated by commas", name, strings.Join(FaultNames(), ", "))
+// unlessHealed does something after a delay, unless the faults have healed by then.
+func (r *runner) unlessHealed(delay time.Duration, do func()) {
+	r.world.At(delay, func() {
+		if !r.healed {
+			do()
 		}
-	}
-	return f, nil
+	})
 }

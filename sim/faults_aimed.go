@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"math/rand/v2"
 	"reflect"
 	"slices"
 	"time"
@@ -39,7 +38,7 @@ type aimer interface {
 // leads, and who decides. It has a random source of its own.
 type aiming struct {
 	*runner
-	draws *rand.Rand
+	dice
 
 	// A run keeps to one way of striking, because a bug of recovery often needs the same fault several times.
 	atLead, atDecision strike
@@ -110,21 +109,8 @@ func (r *runner) drawAim(seed uint64) {
 	}
 }
 
-func (a *aiming) oneIn(n int) bool { return a.draws.IntN(n) == 0 }
-
-// upTo draws a time above 0.
-func (a *aiming) upTo(most time.Duration) time.Duration {
-	return 1 + time.Duration(a.draws.Int64N(int64(most)))
-}
-
 // soon does something within an instant after a delay, unless the faults have healed by then.
-func (a *aiming) soon(after time.Duration, do func()) {
-	a.world.At(after+a.upTo(instant), func() {
-		if !a.healed {
-			do()
-		}
-	})
-}
+func (a *aiming) soon(after time.Duration, do func()) { a.unlessHealed(after+a.upTo(instant), do) }
 
 // sent sees a message before the faults heal. It returns its arrivals, perhaps with one more.
 func (a *aiming) sent(from, to process.ID, m process.Message, arrivals []time.Duration) []time.Duration {
@@ -238,18 +224,13 @@ func (a *aiming) cutOff(apart []process.ID, links []Link) {
 	}
 	begun, length := a.world.now, a.length/2+a.upTo(a.length/2)
 	noted := a.record.note(Intervention{Act: ActCut, Links: links, For: length})
-	set := func(broken bool) {
-		for _, l := range links {
-			a.world.Cut(l.From, l.To, broken)
-		}
-	}
-	set(true)
+	a.world.cutAll(links, true)
 	mended := false
 	a.apart, a.mend = apart, func() {
 		if !mended {
 			mended, a.apart = true, nil
 			a.record.lasted(noted, a.world.now-begun)
-			set(false)
+			a.world.cutAll(links, false)
 		}
 	}
 	a.world.At(length, a.mend)

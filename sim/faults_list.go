@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// String lists the kinds of fault as ParseFaults reads them.
+// String lists the kinds of fault as Config.WithFaults reads them.
 func (f Faults) String() string { return listOfKinds(FaultNames(), f.kinds()) }
 
 func (f Faults) kinds() []bool {

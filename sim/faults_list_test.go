@@ -8,12 +8,12 @@ import (
 	"paxon/sim"
 )
 
-// ParseFaults reads the lists that String writes.
+// WithFaults reads the lists that String writes.
 func TestFaultsAreListed(t *testing.T) {
 	lists := append(sim.FaultNames(), "all", "none", "loss,old,disks", "duplicates,delay,crashes")
 	for _, list := range lists {
-		f, err := sim.ParseFaults(list)
+		c, err := sim.Config{}.WithFaults(list)
 		require.NoError(t, err)
-		require.Equal(t, list, f.String())
+		require.Equal(t, list, c.Faults.String())
 	}
 }

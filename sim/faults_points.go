@@ -36,15 +36,12 @@ func (r *runner) used(p process.ID) {
 	r.operations++
 	for _, at := range r.faults.points {
 		if at.operation == r.operations {
-			r.world.At(1, func() { r.crashAt(at, p) })
+			r.unlessHealed(1, func() { r.crashAt(at, p) })
 		}
 	}
 }
 
 func (r *runner) crashAt(at point, p process.ID) {
-	if r.healed {
-		return
-	}
 	r.point = &at
 	r.crash(p)
 	r.point = nil

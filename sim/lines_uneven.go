@@ -2,7 +2,6 @@ package sim
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -30,7 +29,7 @@ const (
 // straggling draws such a run.
 type straggling struct {
 	*runner
-	draws      *rand.Rand
+	dice
 	stragglers []process.ID
 	others     []process.ID // The other founders.
 	part       time.Duration
@@ -60,8 +59,6 @@ func (r *runner) drawUneven(seed uint64) {
 		}
 	}
 }
-
-func (s *straggling) oneIn(n int) bool { return s.draws.IntN(n) == 0 }
 
 // drawLines gives some stragglers a thin line. A run with edits has one spare, which has such a line too.
 func (s *straggling) drawLines() {

@@ -267,11 +267,7 @@ func (w *World) markTurn(h *Host) {
 	if !ok || w.Lies(h.id) {
 		return
 	}
-	before := h.leader
-	now, elected := p.Leader()
-	if !elected {
-		now = 0
-	}
+	before, now := h.leader, orZero(p.Leader())
 	if h.leader = now; now == before {
 		return
 	}

@@ -129,10 +129,7 @@ func (log *broadcastLog) of(m tob.Broadcast) *broadcast {
 
 // ordered notes which of its own messages an incarnation broadcasts.
 func (log *broadcastLog) ordered(b *broadcast, w waiter) {
-	if log.orders[w] == nil {
-		log.orders[w] = &order{}
-	}
-	b.order = log.orders[w]
+	b.order = entry(log.orders, w)
 	b.order.sent++
 	b.number = b.order.sent
 }

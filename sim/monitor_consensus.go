@@ -30,14 +30,7 @@ type consensusLog struct {
 	highestCommitted register.Round
 }
 
-func (p *Properties) instance(l register.Instance) *consensusLog {
-	c := p.consensus[l]
-	if c == nil {
-		c = &consensusLog{}
-		p.consensus[l] = c
-	}
-	return c
-}
+func (p *Properties) instance(l register.Instance) *consensusLog { return entry(p.consensus, l) }
 
 // shares reports whether a process has proposed in a round of another, and may do so.
 func (c *consensusLog) shares(k register.Round) bool { return slices.Contains(c.shared, k) }
@@ -47,21 +40,15 @@ func (p *Properties) proposed(c *consensusLog, o Observation) {
 		p.fail(ConsensusValidity, "L%d: %v proposes, but the variant relaxes NoProposes",
 			o.Instance, o.Process)
 	}
-	if p.relaxed.rounds && o.Round.Process != o.Process && !c.shares(o.Round) {
-		c.shared = append(c.shared, o.Round)
-		slices.SortFunc(c.shared, register.Round.Compare)
+	if p.relaxed.rounds && o.Round.Process != o.Process {
+		include(&c.shared, o.Round, register.Round.Compare)
 	}
 	p.checks(RoundOnce)
-	i, twice := slices.BinarySearchFunc(c.rounds, o.Round, register.Round.Compare)
+	twice := include(&c.rounds, o.Round, register.Round.Compare)
 	if twice && !ownerless(o.Round) && !c.shares(o.Round) {
 		p.fail(RoundOnce, "L%d: a second propose in round %v", o.Instance, o.Round)
-	} else if !twice {
-		c.rounds = slices.Insert(c.rounds, i, o.Round)
 	}
-	compare := func(v, w register.Value) int { return bytes.Compare(v, w) }
-	if i, known := slices.BinarySearchFunc(c.proposed, o.Value, compare); !known {
-		c.proposed = slices.Insert(c.proposed, i, o.Value)
-	}
+	include(&c.proposed, o.Value, func(v, w register.Value) int { return bytes.Compare(v, w) })
 	c.underWay.begin(o.Process, c.highestCommitted)
 }
 
@@ -81,9 +68,7 @@ func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
 		p.fail(ConsensusTermination, "L%d: round %v committed, but it began after the higher round %v had "+
 			"committed", l, k, before)
 	}
-	if c.highestCommitted.Less(k) {
-		c.highestCommitted = k
-	}
+	c.highestCommitted = c.highestCommitted.Max(k)
 	p.decided(c, o)
 	p.demandProposed(c, l, o.Value)
 }

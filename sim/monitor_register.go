@@ -41,25 +41,12 @@ func (w written) compare(o written) int {
 	return cmp.Or(w.round.Compare(o.round), bytes.Compare(w.value, o.value))
 }
 
-func (v *values) add(w written) {
-	if i, found := slices.BinarySearchFunc(*v, w, written.compare); !found {
-		*v = slices.Insert(*v, i, w)
-	}
-}
+func (v *values) add(w written) { include(v, w, written.compare) }
 
-func (p *Properties) register(l register.Instance) *registerLog {
-	r := p.registers[l]
-	if r == nil {
-		r = &registerLog{}
-		p.registers[l] = r
-	}
-	return r
-}
+func (p *Properties) register(l register.Instance) *registerLog { return entry(p.registers, l) }
 
 func (r *registerLog) invoked(o Observation) {
-	if r.highestInvoked.Less(o.Round) {
-		r.highestInvoked = o.Round
-	}
+	r.highestInvoked = r.highestInvoked.Max(o.Round)
 	if o.Kind == InvokeRead {
 		r.underWay.begin(o.Process, r.barsReads)
 		return
@@ -107,12 +94,8 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 func (p *Properties) readCommitted(r *registerLog, read written) {
 	r.reads.add(read)
 	p.checks(ReadCommit, WriteCommit)
-	known := len(read.value) == 0
-	for _, w := range r.writes {
-		known = known ||
-			!read.round.Less(w.round) && bytes.Equal(w.value, read.value)
-	}
-	if !known {
+	source := func(w written) bool { return !read.round.Less(w.round) && bytes.Equal(w.value, read.value) }
+	if len(read.value) > 0 && !slices.ContainsFunc(r.writes, source) {
 		p.fail(ReadCommit, "read(%v) returned %s, but no round up to it had written that",
 			read.round, shown(read.value))
 	}

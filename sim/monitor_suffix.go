@@ -28,9 +28,7 @@ func (p *Properties) suffixInvoked(by process.ID, f register.SuffixInvoked) {
 	if len(s.rounds) == 0 || f.From < s.from {
 		s.from = f.From
 	}
-	if i, known := slices.BinarySearchFunc(s.rounds, f.Round, register.Round.Compare); !known {
-		s.rounds = slices.Insert(s.rounds, i, f.Round)
-	}
+	include(&s.rounds, f.Round, register.Round.Compare)
 	for l, r := range p.registers {
 		if l >= f.From {
 			r.readingAll.begin(by, r.barsReads)

@@ -162,3 +162,22 @@ func (u *underWay) end(p process.ID) (before register.Round) {
 	*u = slices.Delete(*u, i, i+1)
 	return before
 }
+
+// entry is the value of a key, which it makes at the first use.
+func entry[K comparable, V any](all map[K]*V, key K) *V {
+	v := all[key]
+	if v == nil {
+		v = new(V)
+		all[key] = v
+	}
+	return v
+}
+
+// include adds a value to a list in ascending order, and reports whether it was there already.
+func include[S ~[]T, T any](list *S, value T, compare func(a, b T) int) (known bool) {
+	i, known := slices.BinarySearchFunc(*list, value, compare)
+	if !known {
+		*list = slices.Insert(*list, i, value)
+	}
+	return known
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim/shrink"
@@ -44,7 +45,7 @@ func (s Schedule) minimal(m *minimal) (Schedule, shrink.Report, error) {
 	}
 	_, given := s.play(m.variant, nil, m.until)
 	m.misnames = given.misnamed
-	m.Interventions = sorted(m.Interventions, byAct)
+	m.Interventions = slices.SortedStableFunc(slices.Values(m.Interventions), byAct)
 	before := len(s.Interventions)
 	err := m.shorten()
 	for err == nil && m.plainer() {
@@ -82,7 +83,7 @@ func (m *minimal) last() {
 	if result.Violation != nil {
 		m.Detail = result.Violation.Detail
 	}
-	m.Interventions = sorted(m.Interventions, byTime)
+	m.Interventions = slices.SortedStableFunc(slices.Values(m.Interventions), byTime)
 }
 
 // try says whether a schedule has the violation, and which of its interventions had an effect.
@@ -198,7 +199,7 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 	}
 	s.Lines = s.Lines[:min(len(s.Lines), int(last)-1)]
 	var kept []Intervention
-	isLast := func(p process.ID) bool { return p == last }
+
 	for _, i := range s.Interventions {
 		links := slices.DeleteFunc(slices.Clone(i.Links), func(l Link) bool {
 			return l.From == last || l.To == last
@@ -207,7 +208,7 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 			(len(links) > 0 || len(i.Links) == 0) {
 			i.Links = links
 			for number, peers := range i.Sees {
-				i.Sees[number] = listOf(slices.DeleteFunc(slices.Clone(peers), isLast))
+				i.Sees[number] = ids.Without(peers, []process.ID{last})
 			}
 			kept = append(kept, i)
 		}
@@ -362,13 +363,6 @@ func simplerEdits(e tob.Edit) (all []tob.Edit) {
 	add(len(e.Add) > 0, func(e *tob.Edit) { e.Add = last(e.Add) })
 	add(len(e.Learn) > 0, func(e *tob.Edit) { e.Learn = last(e.Learn) })
 	add(len(e.Remove) > 0, func(e *tob.Edit) { e.Remove = last(e.Remove) })
-	return all
-}
-
-// sorted gives interventions in an order.
-func sorted(all []Intervention, order func(a, b Intervention) int) []Intervention {
-	all = slices.Clone(all)
-	slices.SortStableFunc(all, order)
 	return all
 }
 

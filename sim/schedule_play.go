@@ -54,10 +54,7 @@ func (s Schedule) Unmatched(v seasons.Variant) (unmatched []Intervention) {
 		session.Finish()
 		p, unmatched = session.player, session.missed
 	} else {
-		p = s.player(v, nil)
-		p.config.Until = (*Violation).Plain
-		p.calendar()
-		p.finish()
+		_, p = s.play(v, nil, (*Violation).Plain)
 	}
 	for n, i := range p.interventions {
 		if !p.effective[n] && i.thing() != (thing{}) && !i.byHand() && i.At <= p.world.now {
@@ -88,15 +85,12 @@ func (p *player) effects() (effective []Intervention) {
 
 // player makes the world of a schedule, without anything on its calendar.
 func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
-	r := &runner{
-		config: Config{
-			Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
-			Bound: s.Bound, Steps: s.Steps,
-		},
-		plan: planFor(v), seed: s.Seed, switches: s.Switches, lines: s.Lines,
-		faults:  drawn{stalled: map[process.ID]time.Duration{}},
-		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
-	}
+	r := plainRunner(Config{
+		Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
+		Bound: s.Bound, Steps: s.Steps,
+	}, s.Seed)
+	r.switches, r.lines = s.Switches, s.Lines
+	r.faults.stalled = map[process.ID]time.Duration{}
 	if s.Edited() {
 		r.edits = newEditing(r, s.Spares)
 	}
@@ -179,14 +173,6 @@ func (p *player) cast() {
 			p.effective[n] = true
 		}
 	}
-}
-
-func (p *player) start(id process.ID) bool {
-	if !p.mayStart(id) {
-		return false
-	}
-	p.world.Start(id)
-	return true
 }
 
 // happen carries out an intervention, and says whether it changed anything.

@@ -158,9 +158,12 @@ func (s Schedule) validPlace(i Intervention) error {
 				i.Process, i.Disk, s.Processes, s.Disks)
 		}
 	case ActEdit:
-		return s.validEdit(i)
+		e := i.Edit
+		named := slices.Concat(e.Add, e.Learn, e.Remove)
+		return s.validProcesses(append(named, i.Process, cmp.Or(e.Leader, 1))...)
 	case ActTwins, ActLie:
-		return s.validLie(i)
+		named := slices.Concat(i.Sees[0], i.Sees[1])
+		return cmp.Or(s.validProcesses(append(named, i.Process)...), validLie(i))
 	case ActFailover, ActHint, ActPause:
 		return s.validUpset(i)
 	case ActBroadcast:
@@ -173,16 +176,14 @@ func (s Schedule) validPlace(i Intervention) error {
 				i.payloads(), i.Client)
 		}
 	default:
-		if !s.has(i.Process) {
-			return fmt.Errorf("process %d: expected 1 to %d", i.Process, s.Processes)
-		}
+		return s.validProcesses(i.Process)
 	}
 	return nil
 }
 
-func (s Schedule) validEdit(i Intervention) error {
-	e := i.Edit
-	for _, p := range slices.Concat(e.Add, e.Learn, e.Remove, []process.ID{i.Process, cmp.Or(e.Leader, 1)}) {
+// validProcesses names the first of some processes that the schedule does not have.
+func (s Schedule) validProcesses(some ...process.ID) error {
+	for _, p := range some {
 		if !s.has(p) {
 			return fmt.Errorf("process %d: expected 1 to %d", p, s.Processes)
 		}
@@ -190,12 +191,7 @@ func (s Schedule) validEdit(i Intervention) error {
 	return nil
 }
 
-func (s Schedule) validLie(i Intervention) error {
-	for _, p := range slices.Concat(i.Sees[0], i.Sees[1], []process.ID{i.Process}) {
-		if !s.has(p) {
-			return fmt.Errorf("process %d: expected 1 to %d", p, s.Processes)
-		}
-	}
+func validLie(i Intervention) error {
 	switch {
 	case i.Act == ActTwins:
 	case i.byHand() && (i.Payload == "" || i.To == i.Process):

@@ -149,11 +149,7 @@ func (s *Session) prepareLinks(i Intervention) (func(), error) {
 	case !slices.ContainsFunc(i.Links, func(l Link) bool { return s.world.Broken(l.From, l.To) != cut }):
 		return nil, fmt.Errorf("there is no such link to %s", i.Act)
 	}
-	return func() {
-		for _, l := range i.Links {
-			s.world.Cut(l.From, l.To, cut)
-		}
-	}, nil
+	return func() { s.world.cutAll(i.Links, cut) }, nil
 }
 
 // tell writes an intervention into the trace.

@@ -151,11 +151,7 @@ type election struct {
 
 func (e *election) Leader() (process.ID, bool) {
 	s := e.session
-	p, ok := e.part.Leader()
-	if !ok {
-		p = 0
-	}
-	p = cmp.Or(s.elected[e.self], p)
+	p := cmp.Or(s.elected[e.self], orZero(e.part.Leader()))
 	if p != e.last && s.schedule.Level != "" {
 		s.world.Trace.Event(s.world.now, TraceEvent{Event: "leader", Process: e.self, To: p})
 	}

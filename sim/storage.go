@@ -37,7 +37,7 @@ func (s *Store) Put(space process.Space, key uint64, original process.Record, do
 	w := s.host.world
 	record := strict.Copy(original)
 	s.pending = append(s.pending, operation{space, key, record, w.now})
-	w.Trace.put(w.now, s.host.id, key, record)
+	w.Trace.record(w.now, "put", s.host.id, key, record)
 	took := w.driver.Disk(s.host.id)
 	if w.Marks != nil && took > hanging && s.host.leader == s.host.id {
 		w.Marks.Make(StalledLeading)
@@ -49,7 +49,7 @@ func (s *Store) Put(space process.Space, key uint64, original process.Record, do
 	s.host.later(s.last-w.now, func() {
 		for s.commit().record == nil { // A Forget goes with the Put that follows it.
 		}
-		w.Trace.durable(w.now, s.host.id, key, record)
+		w.Trace.record(w.now, "durable", s.host.id, key, record)
 		if _, ok := record.(tob.Checkpoint); ok {
 			w.Marks.Make(Checkpointed)
 		}

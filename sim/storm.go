@@ -25,10 +25,8 @@ type Storm struct {
 // OrderedLinks. The trace may be nil.
 func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	c.Broadcasts = 0
-	r := &runner{
-		config: c, plan: planFor(c.Variant), random: rng(seed, 1),
-		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
-	}
+	r := plainRunner(c, seed)
+	r.random = rng(seed, 1)
 	r.faults = c.Faults.draw(r.random)
 	r.faults.truncations = 0
 	r.world = NewWorld(c.Processes, r)

@@ -92,20 +92,12 @@ func (t *Trace) write(at time.Duration, e TraceEvent) {
 		*t.held = append(*t.held, e)
 		return
 	}
-	t.encode(e)
+	t.out(e)
 }
-
-func (t *Trace) encode(e TraceEvent) { t.out(e) }
 
 func (t *Trace) start(at time.Duration, p process.ID, i process.Incarnation, roles *seasons.Roles) {
 	if t != nil {
 		t.write(at, TraceEvent{Event: "start", Process: p, Incarnation: i, Text: roles.Name(p)})
-	}
-}
-
-func (t *Trace) crash(at time.Duration, p process.ID) {
-	if t != nil {
-		t.write(at, TraceEvent{Event: "crash", Process: p})
 	}
 }
 
@@ -135,7 +127,7 @@ func (t *Trace) receive(at time.Duration, e event, take func() (ignored string))
 		t.held = nil
 		t.message(at, "receive", e, ignored)
 		for _, e := range later {
-			t.encode(e)
+			t.out(e)
 		}
 	}()
 	ignored = take()
@@ -157,15 +149,10 @@ func (t *Trace) link(at time.Duration, from, to process.ID, broken bool) {
 	}
 }
 
-func (t *Trace) put(at time.Duration, p process.ID, key uint64, r process.Record) {
+// record writes an event "put" or "durable".
+func (t *Trace) record(at time.Duration, name string, p process.ID, key uint64, r process.Record) {
 	if t != nil {
-		t.write(at, TraceEvent{Event: "put", Process: p, Key: key, Text: text(r)})
-	}
-}
-
-func (t *Trace) durable(at time.Duration, p process.ID, key uint64, r process.Record) {
-	if t != nil {
-		t.write(at, TraceEvent{Event: "durable", Process: p, Key: key, Text: text(r)})
+		t.write(at, TraceEvent{Event: name, Process: p, Key: key, Text: text(r)})
 	}
 }
 

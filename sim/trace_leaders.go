@@ -21,10 +21,7 @@ func (h *Host) traceLeader() {
 	if !traces || w.electsByHand || h.output.of == nil || !h.up {
 		return
 	}
-	now, elected := h.output.of.Leader()
-	if !elected {
-		now = 0
-	}
+	now := orZero(h.output.of.Leader())
 	if now == h.output.traced {
 		return
 	}

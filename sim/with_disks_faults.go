@@ -63,12 +63,8 @@ func (r *runner) shareDisks() {
 	if !r.config.Faults.Disks || random.IntN(2) == 0 {
 		return
 	}
-	for range random.IntN(4) {
-		r.world.At(r.within(r.config.Duration), r.stallShared)
-	}
-	for range random.IntN(4) {
-		r.world.At(r.within(r.config.Duration), r.vanish)
-	}
+	r.scatter(random.IntN(4), r.world.At, r.stallShared)
+	r.scatter(random.IntN(4), r.world.At, r.vanish)
 	for _, disk := range random.Perm(count)[:random.IntN(count-process.Majority(count)+1)] {
 		at := r.within(r.config.Duration)
 		r.doomed |= 1 << disk
@@ -84,12 +80,7 @@ func (r *runner) makeDisks(count int, latency func(disk int) time.Duration) {
 }
 
 // stalledDisk is for how long a shared disk still hangs.
-func (r *runner) stalledDisk(disk int) time.Duration {
-	if r.healed {
-		return 0
-	}
-	return max(0, r.faults.stalledDisks[disk]-r.world.now)
-}
+func (r *runner) stalledDisk(disk int) time.Duration { return r.remaining(r.faults.stalledDisks[disk]) }
 
 // stallShared makes a shared disk hang for a while.
 func (r *runner) stallShared() {

@@ -73,14 +73,7 @@ func (m *Memory) store(key string, next kv.Item) kv.Item {
 func (m *Memory) Begin(
 	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
 ) (end func() (kv.Item, any, error)) {
-	var item kv.Item
-	var result any
-	var err error
-	if f == nil {
-		item, err = m.Read(ctx, key)
-	} else {
-		item, result, err = m.Change(ctx, key, f)
-	}
+	item, result, err := Late(ctx, m, key, f)()
 	return func() (kv.Item, any, error) { return item, result, err }
 }
 

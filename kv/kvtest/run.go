@@ -153,7 +153,6 @@ func count(item kv.Item) (kv.Item, any) {
 func reads(t *testing.T, e kv.Engine) {
 	t.Helper()
 	const changes = 100
-	var group sync.WaitGroup
 	var mu sync.Mutex
 	var ended uint64 // The version of the last change that has ended, or was read.
 	newest := func() uint64 {
@@ -166,28 +165,18 @@ func reads(t *testing.T, e kv.Engine) {
 		defer mu.Unlock()
 		ended = max(ended, version)
 	}
-	ctx, stop := context.WithCancel(t.Context())
-	for range 2 {
-		group.Go(func() {
-			for ctx.Err() == nil {
-				before := newest()
-				item, err := e.Read(t.Context(), "a")
-				if !assert.NoError(t, err) || !assert.GreaterOrEqual(t, item.Version, before) {
-					return
-				}
-				raise(item.Version)
-			}
-		})
-	}
-	for i := range changes {
-		item, _, err := e.Change(t.Context(), "a", put(strconv.Itoa(i)))
-		if !assert.NoError(t, err) {
-			break
-		}
+	fresh := func() bool {
+		before := newest()
+		item, err := e.Read(t.Context(), "a")
 		raise(item.Version)
+		return assert.NoError(t, err) && assert.GreaterOrEqual(t, item.Version, before)
 	}
-	stop()
-	group.Wait()
+	whileReading(t, fresh, func() {
+		for i := range changes {
+			item, _ := change(t, e, "a", put(strconv.Itoa(i)))
+			raise(item.Version)
+		}
+	})
 }
 
 func lists(t *testing.T, e kv.Engine) {

@@ -12,10 +12,7 @@ import (
 // Create implements vfs.FS.
 func (d *disk) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
 	f, err := d.FS.Create(name, category)
-	if err != nil {
-		return nil, err
-	}
-	return d.onDrive(f, name), nil
+	return d.onDrive(f, name, err)
 }
 
 // OpenReadWrite implements vfs.FS.
@@ -23,19 +20,13 @@ func (d *disk) OpenReadWrite(
 	name string, category vfs.DiskWriteCategory, options ...vfs.OpenOption,
 ) (vfs.File, error) {
 	f, err := d.FS.OpenReadWrite(name, category, options...)
-	if err != nil {
-		return nil, err
-	}
-	return d.onDrive(f, name), nil
+	return d.onDrive(f, name, err)
 }
 
 // ReuseForWrite implements vfs.FS.
 func (d *disk) ReuseForWrite(from, to string, category vfs.DiskWriteCategory) (vfs.File, error) {
 	f, err := d.FS.ReuseForWrite(from, to, category)
-	if err != nil {
-		return nil, err
-	}
-	return d.onDrive(f, to), nil
+	return d.onDrive(f, to, err)
 }
 
 // OpenDir implements vfs.FS.
@@ -54,14 +45,14 @@ type file struct {
 	newSegment bool // It is a file of the log that the storage is making.
 }
 
-// onDrive wraps the open file of a path.
-func (d *disk) onDrive(f vfs.File, path string) *file {
-	folder := d.PathBase(d.PathDir(path))
-	return &file{
-		File:       f,
-		disk:       d,
-		newSegment: folder == logFolder && strings.HasSuffix(path, durable.TempSuffix),
+// onDrive wraps the file of a path, unless opening it has failed.
+func (d *disk) onDrive(f vfs.File, path string, err error) (vfs.File, error) {
+	if err != nil {
+		return nil, err
 	}
+	folder := d.PathBase(d.PathDir(path))
+	newSegment := folder == logFolder && strings.HasSuffix(path, durable.TempSuffix)
+	return &file{File: f, disk: d, newSegment: newSegment}, nil
 }
 
 // Write implements io.Writer.
@@ -103,9 +94,9 @@ func (f *file) onlyReserves(p []byte) bool {
 	return f.newSegment && bytes.Count(p, []byte{0}) == len(p)
 }
 
-// pass gives so many bytes to the drive, and waits for them.
+// pass gives so many bytes to the drive, and waits until it has taken them, or the disk has failed.
 func (f *file) pass(bytes int) {
 	if rate, _ := f.disk.drive.speed(); rate > 0 {
-		f.disk.awaitDrive(bytes)
+		f.disk.drive.serve(bytes, f.disk.failure())
 	}
 }

@@ -79,18 +79,15 @@ func observe(c Config, count *counter) error {
 	w.Trace = sim.TraceTo(count.event)
 	m := sim.NewMonitor(w)
 	w.Build = m.Build(traceStable(share(c.Variant, w, count.prompt), w), options(c))
-	for _, p := range w.All() {
-		w.Start(p)
-	}
-	until(w, settleTime)
+	settle(w)
 	r := &run{world: w, monitor: m, broadcaster: broadcaster(w, c.Variant.Roles, c.Leader)}
 	// The first messages are for a leader that has to find out where it is.
 	inFlight := cmp.Or(c.InFlight, int(c.Window))
 	r.load(inFlight, 2*int(c.Window))
-	until(w, w.Now()+quietTime)
+	w.Until(w.Now() + quietTime)
 	count.reset()
 	r.load(inFlight, counted)
-	until(w, w.Now()+quietTime)
+	w.Until(w.Now() + quietTime)
 	if r.refused != nil {
 		return r.refused
 	}

@@ -64,12 +64,12 @@ func afterACrash(
 	for _, p := range w.All() {
 		w.Start(p)
 	}
-	until(w, settleTime)
+	w.Until(settleTime)
 	r := &run{world: w, monitor: m, broadcaster: 3}
 	r.load(int(window), 200*int(window))
-	until(w, crash)
+	w.Until(crash)
 	w.Crash(1)
-	until(w, 10*time.Second)
+	w.Until(10 * time.Second)
 	m.Demand()
 	require.Nil(t, m.Violation())
 	require.NoError(t, r.refused)

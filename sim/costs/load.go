@@ -61,15 +61,12 @@ func weigh(v seasons.Variant, processes, length int) (weighing, error) {
 	m, o := sim.NewMonitor(w), options(Config{Variant: v, Processes: processes, Window: 1})
 	o.Limits.CheckpointBatches, o.Limits.Clients = counted/4, counted
 	w.Build = m.Build(share(v, w, prompt{}), o)
-	for _, p := range w.All() {
-		w.Start(p)
-	}
-	until(w, settleTime)
+	settle(w)
 	r := &run{world: w, monitor: m, broadcaster: broadcaster(w, v.Roles, true), length: length}
 	for _, messages := range []int{2, counted} { // The first ones start the leader.
 		clear(sums)
 		r.load(1, messages)
-		until(w, w.Now()+quietTime)
+		w.Until(w.Now() + quietTime)
 	}
 	if m.Demand(); m.Violation() != nil {
 		return nil, fmt.Errorf("no stable period: %w", m.Violation())

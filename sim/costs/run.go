@@ -45,11 +45,12 @@ func traceStable(v seasons.Variant, w *sim.World) seasons.Variant {
 	return v
 }
 
-func until(w *sim.World, end time.Duration) {
-	reached := false
-	w.At(end-w.Now(), func() { reached = true })
-	for !reached && w.Step() {
+// settle starts all processes, and lets them elect a leader.
+func settle(w *sim.World) {
+	for _, p := range w.All() {
+		w.Start(p)
 	}
+	w.Until(settleTime)
 }
 
 // run is a run of one process that broadcasts.

@@ -18,24 +18,13 @@ func figure1(s *script) {
 	s.Build = buildRegisters(seasons.DefaultOptions())
 	s.start()
 	write := func(p process.ID, k uint64, v string) {
-		s.note("invoke", p, 1, fmt.Sprintf("write(%d, %s)", k, v))
-		s.Call(p, func() {
-			s.on(p).At(1).Write(round(k, p), register.Value(v), func(ok bool, higher register.Round) {
-				s.say("%v write(%d, %s) %s", p, k, v, outcome(ok, "", higher))
-				s.note("return", p, 1, fmt.Sprintf("write(%d) %s", k, shortly(ok, "", higher)))
-			})
+		s.operate(p, "write", k, v, func(done returns) {
+			written := func(ok bool, higher register.Round) { done(nil, ok, higher) }
+			s.on(p).At(1).Write(round(k, p), register.Value(v), written)
 		})
-		s.settle()
 	}
 	read := func(p process.ID, k uint64) {
-		s.note("invoke", p, 1, fmt.Sprintf("read(%d)", k))
-		s.Call(p, func() {
-			s.on(p).At(1).Read(round(k, p), func(v register.Value, ok bool, higher register.Round) {
-				s.say("%v read(%d) %s", p, k, outcome(ok, string(v), higher))
-				s.note("return", p, 1, fmt.Sprintf("read(%d) %s", k, shortly(ok, string(v), higher)))
-			})
-		})
-		s.settle()
+		s.operate(p, "read", k, "", func(done returns) { s.on(p).At(1).Read(round(k, p), done) })
 	}
 	write(1, 1, "X")
 	read(2, 2)
@@ -50,17 +39,9 @@ func figure2(s *script) {
 	m := sim.NewMonitor(s.World)
 	s.start()
 	propose := func(p process.ID, k uint64, v string) {
-		s.note("invoke", p, 1, fmt.Sprintf("propose(%d, %s)", k, v))
-		s.Call(p, func() {
-			watched := m.WatchRegisters(s.on(p), p)
-			consensus.New(watched).At(1).Propose(round(k, p), register.Value(v),
-				func(decision register.Value, ok bool, higher register.Round) {
-					s.say("%v propose(%d, %s) %s", p, k, v, outcome(ok, string(decision), higher))
-					s.note("return", p, 1,
-						fmt.Sprintf("propose(%d) %s", k, shortly(ok, string(decision), higher)))
-				})
+		s.operate(p, "propose", k, v, func(done returns) {
+			consensus.New(m.WatchRegisters(s.on(p), p)).At(1).Propose(round(k, p), register.Value(v), done)
 		})
-		s.settle()
 	}
 	propose(2, 2, "Y")
 	propose(1, 1, "X")
@@ -69,20 +50,27 @@ func figure2(s *script) {
 	s.demandNone(m.Violation())
 }
 
-// outcome tells how an operation ended.
-func outcome(ok bool, value string, higher register.Round) string {
-	if ok {
-		return strings.TrimSpace("commits " + value)
-	}
-	return "aborts because of round " + higher.String()
-}
+// returns hears how an operation has ended.
+type returns = func(v register.Value, ok bool, higher register.Round)
 
-// shortly is outcome as traces have it.
-func shortly(ok bool, value string, higher register.Round) string {
-	if ok {
-		return strings.TrimSpace("commit " + value)
+// operate calls an operation of round k at a process, and tells how it ends. A read has no value.
+func (s *script) operate(p process.ID, name string, k uint64, value string, call func(done returns)) {
+	called := fmt.Sprintf("%s(%d)", name, k)
+	invoked := called
+	if value != "" {
+		invoked = fmt.Sprintf("%s(%d, %s)", name, k, value)
 	}
-	return "abort by " + higher.String()
+	done := func(v register.Value, ok bool, higher register.Round) {
+		told, noted := "commits "+string(v), "commit "+string(v)
+		if !ok {
+			told, noted = "aborts because of round "+higher.String(), "abort by "+higher.String()
+		}
+		s.say("%v %s %s", p, invoked, strings.TrimSpace(told))
+		s.note("return", p, 1, called+" "+strings.TrimSpace(noted))
+	}
+	s.note("invoke", p, 1, invoked)
+	s.Call(p, func() { call(done) })
+	s.settle()
 }
 
 // demandNone fails if a property is violated.

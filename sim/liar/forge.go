@@ -1,7 +1,6 @@
 package liar
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -121,9 +120,7 @@ func (f forging) newView(v process.View) proven.NewView {
 	for len(m.Changes) < f.quorum() && !f.oneIn(4) {
 		m.Changes = append(m.Changes, m.Changes[0])
 	}
-	slices.SortStableFunc(m.Changes, func(a, b proven.ViewChange) int {
-		return cmp.Compare(a.Signed.By, b.Signed.By)
-	})
+	slices.SortStableFunc(m.Changes, func(a, b proven.ViewChange) int { return bySigner(a.Signed, b.Signed) })
 	return m
 }
 

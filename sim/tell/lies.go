@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/ids"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
@@ -15,12 +16,11 @@ import (
 // liars are the processes that lie in the trace.
 func (t *tale) liars() (all []process.ID) {
 	for _, e := range t.events {
-		if e.Event == "liar" && !slices.Contains(all, e.Process) {
+		if e.Event == "liar" {
 			all = append(all, e.Process)
 		}
 	}
-	slices.Sort(all)
-	return all
+	return ids.Union(all)
 }
 
 // lied explains a violation in a run with liars. The reasons of the other runs assume that messages are true.
@@ -89,9 +89,7 @@ func (t *tale) decidedTwice(liars []process.ID) Reason {
 			t.events[at].Process, claimed(d), d.Instance, strings.TrimPrefix(d.View, "v"),
 			list(names(voters[i]))))
 	}
-	both := slices.DeleteFunc(voters[0], func(p process.ID) bool {
-		return slices.Contains(liars, p) || !slices.Contains(voters[1], p)
-	})
+	both := ids.Those(ids.Without(voters[0], liars), ids.In(voters[1]))
 	if len(both) == 0 {
 		return reason(second, "%s No correct process is in both quorums.", strings.Join(told, " "))
 	}
@@ -130,8 +128,7 @@ func (t *tale) voters(decision int) (all []process.ID) {
 			all = append(all, e.From)
 		}
 	}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return ids.Union(all)
 }
 
 // claimed is the batch of a vote or a decision if the trace names it, and else its digest.

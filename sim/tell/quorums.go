@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/ids"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
@@ -39,10 +40,7 @@ func (t *tale) missed(a, b *operation) Reason {
 }
 
 // shared lists the copies that both operations have counted.
-func shared(a, b *operation) []process.ID {
-	notInB := func(p process.ID) bool { return !slices.Contains(b.counted, p) }
-	return slices.DeleteFunc(slices.Clone(a.counted), notInB)
-}
+func shared(a, b *operation) []process.ID { return ids.Those(a.counted, ids.In(b.counted)) }
 
 // witnesses lists the shared copies of which the trace shows the later answer, and what came before it.
 func (t *tale) witnesses(a, b *operation) (all []witness) {

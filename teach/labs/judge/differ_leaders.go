@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/ids"
 	"paxon/omega/omegatest"
 	"paxon/process"
 	"paxon/sim"
@@ -38,9 +39,7 @@ func differInLeaders(yours, sound *played) *difference {
 		turn := since + max(0, slices.Index(yours.places[since:], p))
 		return max(turn, all[max(0, slices.IndexFunc(all, elects(leader)))].number)
 	}
-	correct := slices.DeleteFunc(slices.Clone(yours.World().All()), func(p process.ID) bool {
-		return p == fault.Process
-	})
+	correct := ids.Without(yours.World().All(), []process.ID{fault.Process})
 	for _, p := range correct {
 		if fault.Process != 0 && slices.ContainsFunc(leadersOf(yours, p, ending), elects(fault.Process)) {
 			return misplacedTrust(first(p, fault.Process), p, fault, instead)

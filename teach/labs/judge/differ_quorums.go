@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/sim"
@@ -61,9 +62,7 @@ func differInQuorums(yours, sound *played) *difference {
 	for n, second := range all {
 		for _, first := range all[:n] {
 			if first.committed() && second.committed() && first.Instance == second.Instance &&
-				!slices.ContainsFunc(first.acked, func(p process.ID) bool {
-					return slices.Contains(second.acked, p)
-				}) {
+				!slices.ContainsFunc(first.acked, ids.In(second.acked)) {
 				return differs(max(first.end.Event, second.end.Event), fmt.Sprintf(
 					"The quorums are disjoint. The %s has the quorum %s. The %s has the quorum %s. "+
 						"A sound part lets one wait.",

@@ -77,9 +77,9 @@ func (e *Exam) judgeTest(o Options) (r Result) {
 		r.Failed = append(r.Failed, works)
 	}
 	if len(r.Failed) == 0 {
-		r.Verdict = teach.Verdict{Title: title(7, "passed"), Passed: true, Text: fmt.Sprintf(
+		return passed(7, fmt.Sprintf(
 			"Your test passes %d sound parts and finds %d broken ones, in %s with %d events.",
-			len(subjects)-len(quarries()), len(quarries()), counted(runs, "run"), events) + next(7)}
+			len(subjects)-len(quarries()), len(quarries()), counted(runs, "run"), events))
 	}
 	return r
 }

@@ -37,9 +37,7 @@ func (e *Exam) judgeService(o Options) Result {
 	if f == nil {
 		text := fmt.Sprintf("Your store has passed all %d stages, in %d random runs with %d calls.",
 			len(stages), outcome.Runs, outcome.Calls)
-		return Result{Verdict: teach.Verdict{
-			Title: title(e.lab, "passed"), Passed: true, Text: text + next(e.lab),
-		}}
+		return passed(e.lab, text)
 	}
 	stage := stages[f.Stage]
 	lead := fmt.Sprintf("Stage %d of %d, “%s”, fails. *%s*", f.Stage+1, len(stages), stage.Name, stage.Text)

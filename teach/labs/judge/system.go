@@ -87,10 +87,7 @@ func (e *Exam) judgeSystem(o Options) Result {
 	r, wrong := e.system.firstMistake(o)
 	switch {
 	case wrong == nil && len(lapses) == 0:
-		return Result{Verdict: teach.Verdict{
-			Title: title(e.lab, "passed"), Passed: true,
-			Text: tried + " No line was lost or changed, and each part passes its own lab." + next(e.lab),
-		}}
+		return passed(e.lab, tried+" No line was lost or changed, and each part passes its own lab.")
 	case wrong == nil:
 		r = Refused(e.lab, "Each part passes its own lab, where it has only one slot.", "")
 		r.Verdict.Question = "What does a part assume that holds only for the first slot?"

@@ -137,3 +137,8 @@ func countedIn(layer string, n int) string {
 	}
 	return counted(n, "run") + " with prepared " + layer
 }
+
+// passed is the verdict on a part that passes its lab.
+func passed(lab int, text string) Result {
+	return Result{Verdict: teach.Verdict{Title: title(lab, "passed"), Passed: true, Text: text + next(lab)}}
+}
