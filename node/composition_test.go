@@ -138,7 +138,7 @@ func TestConfigOfACatalog(t *testing.T) {
 	require.Equal(t, "fall+near=2", c.Composition.Name)
 	loaded, err := LoadConfigIn(of, Source{File: path})
 	require.NoError(t, err)
-	require.Contains(t, loaded.Explain(), "variant: 'fall+near=2'")
+	require.Contains(t, loaded.Explain(), "variant: 'fall+near=2'\n")
 
 	_, err = ReadConfigIn(nil, path)
 	require.ErrorContains(t, err, `node.yaml:3: variant: "near+fall": expected one of crash-stop, `)

@@ -141,8 +141,7 @@ func (c Config) Joined() Config {
 // ReadConfigIn is ReadConfig for a program with seasons of its own. The file may name any variant of the
 // catalog, which becomes the Composition. A nil catalog stands for that of ReadConfig.
 func ReadConfigIn(c *catalog.Catalog, path string) (Config, error) {
-	config, _, err := readFile(path, "a node.yaml", composed(c))
-	return config, err
+	return readFile(path, "a node.yaml", composed(c))
 }
 
 // LoadConfigIn is ReadConfigIn for a file, an environment, or both.

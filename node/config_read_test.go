@@ -91,15 +91,16 @@ func TestConfigsThatCannotBeUnderstood(t *testing.T) {
 // The output of --check is a configuration with the same meaning.
 func TestExplainedConfigsAreReadTheSame(t *testing.T) {
 	path := writeConfig(t, typicalConfig)
-	text, err := Explain[Config](path, "a node.yaml")
+	loaded, err := Load[Config](Source{File: path}, "a node.yaml")
 	require.NoError(t, err)
+	text := loaded.Explain()
 	require.Contains(t, text, "variant: fall+spring  # default\n")
 	require.Contains(t, text, "codec: msgpack\n")
 	given, err := ReadConfig(path)
 	require.NoError(t, err)
 	again, err := ReadConfig(writeConfig(t, text))
 	require.NoError(t, err)
-	require.Equal(t, given.Complete(), again)
-	_, err = Explain[Config](writeConfig(t, "process: 1"), "a node.yaml")
+	require.Equal(t, given.Effective(), again)
+	_, err = Load[Config](Source{File: writeConfig(t, "process: 1")}, "a node.yaml")
 	require.ErrorContains(t, err, "cluster: missing")
 }

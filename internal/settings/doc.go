@@ -1,6 +1,6 @@
 // Package settings reads a configuration that people write, in YAML, into a struct, and writes it again.
 //
-//	Implements   Decode, Encode, Environment, Changed, Keys, Quote
+//	Implements   Decode, Annotate, Environment, Changed, Keys, Quote
 //	Uses         internal/yamltree and goccy/go-yaml for the syntax
 //	Used by      node, and through it kv/host
 //
@@ -15,7 +15,7 @@
 //	struct     has keys of its own, which errors name as "tls: cert"
 //
 // The tag is:"positive" refuses a number below 1. The tag is:"secret" is for a text or a list of texts at the
-// outermost level: it may not be empty, and neither Encode nor an error shows it. The tag
+// outermost level: it may not be empty, and neither Annotate nor an error shows it. The tag
 // is:"credential-path" is for the path of a credential's file: it may be neither empty nor PEM, and no
 // error shows it.
 //

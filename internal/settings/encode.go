@@ -17,19 +17,9 @@ type marshaler interface {
 	MarshalYAML() (any, error)
 }
 
-// Encode writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
+// Annotate writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
 // text that Decode refuses, and the password of a URL is hidden. So is the path of a credential, unless
-// redact.IsPath holds. A comment marks a value as the default if its key was not given.
-func Encode(from any, given map[string]int) string {
-	return Annotate(from, func(key string) string {
-		if _, ok := given[key]; !ok {
-			return "default"
-		}
-		return ""
-	})
-}
-
-// Annotate is Encode with the comment that a function returns for each key, which may be empty.
+// redact.IsPath holds. Each key gets the comment that a function returns for it, which may be empty.
 func Annotate(from any, comment func(key string) string) string {
 	return redact.Text(encodeStruct(reflect.ValueOf(from), "", comment))
 }

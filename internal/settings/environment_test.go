@@ -108,10 +108,10 @@ func FuzzOverride(f *testing.F) {
 			return
 		}
 		s.Password, s.Tokens = "", nil
-		text := Encode(s, nil)
+		text := written(s, nil)
 		if _, err := Decode(text, &again); strings.ToValidUTF8(value, "") == value {
 			require.NoError(t, err, text)
-			require.Equal(t, text, Encode(again, nil))
+			require.Equal(t, text, written(again, nil))
 		}
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"paxon/internal/redact"
 )
 
-// placeholder stands for a secret in the output of Encode. Decode refuses it, so a copy of that output
+// placeholder stands for a secret in the output of Annotate. Decode refuses it, so a copy of that output
 // neither runs without the secret nor with a known one.
 const placeholder = "(hidden)"
 
@@ -45,7 +45,7 @@ func checkPath(text string, line int, key string) error {
 	return nil
 }
 
-// hidden returns what Encode writes for a secret.
+// hidden returns what Annotate writes for a secret.
 func hidden(v reflect.Value) string {
 	if v.Kind() == reflect.Slice {
 		return "[" + strings.Join(slices.Repeat([]string{placeholder}, v.Len()), ", ") + "]"

@@ -18,7 +18,7 @@ func TestSectionsAndSecretsAreWritten(t *testing.T) {
 		Password: "#x", Tokens: []string{"a", "b"},
 	}, s)
 	s.Limits.Window = 4
-	text := Encode(s, lines)
+	text := written(s, lines)
 	require.Contains(t, text, "tls:\n  cert: a\nlimits:\n  window: 4  # default\n  idle: 300ms\n"+
 		"password: (hidden)\napiTokens: [(hidden), (hidden)]\n")
 	_, err = Decode(text, &server{})

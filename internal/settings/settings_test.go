@@ -180,7 +180,7 @@ func TestEncodeWritesWhatDecodeReads(t *testing.T) {
 		Paths: []string{"./a", "a b", "null"},
 		Peers: map[uint8]string{10: "[::1]:1", 2: "b:1"}, Range: pair{1, 2},
 	}
-	text := Encode(want, map[string]int{"name": 1})
+	text := written(want, map[string]int{"name": 1})
 	require.Contains(t, text, "id: 1  # default\n")
 	require.Contains(t, text, "peers:  # default\n  2: b:1\n  10: '[::1]:1'\n")
 	require.Equal(t, want, read(t, text), text)
@@ -203,5 +203,15 @@ func FuzzDecode(f *testing.F) {
 		if utf8.ValidString(text) {
 			require.Equal(t, text, read(t, "name: "+Quote(text)+"\n").Name)
 		}
+	})
+}
+
+// written marks each value as the default if its key was not given.
+func written(from any, given map[string]int) string {
+	return Annotate(from, func(key string) string {
+		if _, ok := given[key]; !ok {
+			return "default"
+		}
+		return ""
 	})
 }

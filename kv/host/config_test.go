@@ -62,8 +62,12 @@ func TestMistakesInAConfig(t *testing.T) {
 const splitOrdered = "splitCommands: true\nengine: ordered"
 
 func TestExplainedConfigsAreReadTheSame(t *testing.T) {
-	text, err := node.Explain[host.Config](write(t, three+"accept: [[1, 2], [1, 3], [2, 3]]\n"), "a kv.yaml")
-	require.NoError(t, err)
+	explain := func(text string) string {
+		loaded, err := node.Load[host.Config](node.Source{File: write(t, text)}, "a kv.yaml")
+		require.NoError(t, err)
+		return loaded.Explain()
+	}
+	text := explain(three + "accept: [[1, 2], [1, 3], [2, 3]]\n")
 	require.Equal(t, `cluster: shop
 process: 1
 peers:
@@ -84,11 +88,13 @@ fsync: true  # default
 log: info  # default
 logFormat: text  # default
 preset: lan  # default
+timeouts:
+  retransmit: 200ms  # default
+  retransmitMax: 2s  # default
+  ack: 50ms  # default
 commandTimeout: 2s  # default
 `, text)
-	again, err := node.Explain[host.Config](write(t, text), "a kv.yaml")
-	require.NoError(t, err)
-	require.Contains(t, again, "prepare: 2\n")
+	require.Contains(t, explain(text), "prepare: 2\n")
 }
 
 // TestListen shows that a process can listen on this machine while the others dial an address elsewhere.
