@@ -106,13 +106,13 @@ func oneWrongClock(c *cluster, off map[process.ID]time.Duration) {
 	off[c.third] = wrongBy
 	c.write(c.third, 1)
 	// A process that can go on alone cannot tell its isolation from a crash of all others.
-	c.isolate(c.third, c.config.Variant.Correct(3) > 1)
+	c.World.Isolate(c.third, c.config.Variant.Correct(3) > 1)
 	c.World.Crash(c.third)
 	c.World.Start(c.third)
 	c.pass(moment)
 	c.submit(c.third, nil, c.entry(state.Ticket{}))
 	c.pass(10 * moment)
-	c.isolate(c.third, false)
+	c.World.Isolate(c.third, false)
 }
 
 func rewind(c *cluster, off map[process.ID]time.Duration) {

@@ -176,23 +176,6 @@ func (c *cluster) at(p process.ID, do func(r *rig.Replica)) {
 	c.World.Call(p, func() { do(c.replicas[p]) })
 }
 
-// isolate breaks or mends all links of a process.
-func (c *cluster) isolate(p process.ID, broken bool) {
-	for _, q := range c.World.All() {
-		if q != p {
-			c.World.Cut(p, q, broken)
-			c.World.Cut(q, p, broken)
-		}
-	}
-}
-
-// deafen breaks all links to a process.
-func (c *cluster) deafen(p process.ID) {
-	for _, q := range c.World.All() {
-		c.World.Cut(q, p, q != p)
-	}
-}
-
 // entry makes a new command.
 func (c *cluster) entry(t state.Ticket) state.Entry {
 	c.commands++

@@ -140,11 +140,11 @@ func (h *hunt) slowDown() {
 
 // exile cuts a process off, often for so long that it needs an image. Its last calls still get out.
 func (h *hunt) exile(p process.ID) {
-	h.deafen(p)
+	h.World.Deafen(p, true)
 	h.call(p)
 	h.World.At(h.within(40*time.Millisecond), func() {
-		h.isolate(p, !h.Healed())
-		h.World.At(h.within(h.config.Duration*2/3), func() { h.isolate(p, false) })
+		h.World.Isolate(p, !h.Healed())
+		h.World.At(h.within(h.config.Duration*2/3), func() { h.World.Isolate(p, false) })
 	})
 }
 

@@ -31,7 +31,7 @@ func besideForger(config sim.Config, change rig.Change, seed uint64) sim.Result 
 	return c.play(func() {
 		c.pass(moment)
 		c.inSession(2)
-		c.isolate(process.ID(config.Processes), true)
+		c.World.Isolate(process.ID(config.Processes), true)
 		c.write(2, 12*c.Limits.Window) // The registers hold a few windows of decisions.
 		c.truncate(2)
 		c.truncate(3)

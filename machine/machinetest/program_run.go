@@ -333,7 +333,7 @@ func (r *run) retry(p process.ID, dice uint64, random *rand.Rand) {
 func (r *run) exile(p process.ID, length time.Duration) {
 	const dropping = 30 * time.Millisecond
 	c := r.cluster
-	c.isolate(p, true)
+	c.World.Isolate(p, true)
 	c.World.At(length, func() {
 		for _, q := range c.Present() {
 			if q != p && !c.Healed() {
@@ -341,5 +341,5 @@ func (r *run) exile(p process.ID, length time.Duration) {
 			}
 		}
 	})
-	c.World.At(length+dropping, func() { c.isolate(p, false) })
+	c.World.At(length+dropping, func() { c.World.Isolate(p, false) })
 }

@@ -152,7 +152,7 @@ func emptiedWitness(c *cluster) {
 	c.World.Cut(c.leader, c.third, true)
 	c.submit(c.leader, nil, c.entry(state.Ticket{}))
 	c.Await(c.config.Bound, func() bool { return c.delivered() > before })
-	c.isolate(c.leader, true)
+	c.World.Isolate(c.leader, true)
 	c.emptied = func(*rig.Replica) bool { return true }
 	c.restart(c.second)
 	c.write(c.third, 1)
@@ -174,10 +174,10 @@ func deviate(c *cluster) {
 }
 
 func forgottenClient(c *cluster) {
-	c.deafen(c.third)
+	c.World.Deafen(c.third, true)
 	c.submit(c.third, nil, c.entry(state.Ticket{}))
 	c.pass(moment / 4)
-	c.isolate(c.third, true)
+	c.World.Isolate(c.third, true)
 	c.write(c.leader, 2*c.Limits.ClientIdle)
 	c.truncateAll()
 }
@@ -193,12 +193,12 @@ func stayDown(c *cluster) {
 func readAcrossChange(c *cluster) {
 	old, fresh := []process.ID{1, 2, 3}, []process.ID{4, 5, 6}
 	c.CancelEdits()
-	c.isolate(c.third, true)
+	c.World.Isolate(c.third, true)
 	c.Edit(c.leader, tob.Edit{Add: fresh, Learn: old})
 	if c.pass(10 * moment); !c.TakesPart(4) {
 		return // The variant has rejected the edit.
 	}
-	c.isolate(c.third, false)
+	c.World.Isolate(c.third, false)
 	for _, p := range old {
 		for _, q := range fresh {
 			c.World.Cut(p, q, true)
@@ -219,7 +219,7 @@ func readAcrossChange(c *cluster) {
 func amongStrangers(c *cluster) {
 	c.CancelEdits()
 	c.write(c.leader, 2)
-	c.isolate(c.third, true)
+	c.World.Isolate(c.third, true)
 	c.write(c.leader, 2)
 	c.truncateAll()
 	c.Edit(c.leader, tob.Edit{Add: []process.ID{4, 5}, Remove: []process.ID{c.leader, c.second}})

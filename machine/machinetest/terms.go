@@ -145,10 +145,10 @@ func lateCommand(c *cluster, _ map[process.ID]uint32) {
 	old := c.win(c.third)
 	c.do(c.third, c.inTerm(old))
 	c.pass(moment)
-	c.isolate(c.third, true)
+	c.World.Isolate(c.third, true)
 	c.submit(c.third, nil, c.inTerm(old))
 	c.do(c.second, c.inTerm(c.win(c.second)))
-	c.isolate(c.third, false)
+	c.World.Isolate(c.third, false)
 }
 
 func steadyHolder(c *cluster, _ map[process.ID]uint32) {
@@ -157,9 +157,9 @@ func steadyHolder(c *cluster, _ map[process.ID]uint32) {
 	c.World.Cut(c.second, c.third, true)
 	c.pass(8 * moment)
 	// A process that can go on alone cannot tell its isolation from a crash of all others.
-	c.isolate(c.third, c.config.Variant.Correct(3) > 1)
+	c.World.Isolate(c.third, c.config.Variant.Correct(3) > 1)
 	c.pass(8 * moment)
-	c.isolate(c.third, false)
+	c.World.Isolate(c.third, false)
 	c.pass(8 * moment)
 	if c.replicas[c.second].Term() != term {
 		c.Fail(Steady, "%v has lost term %d, although %v has always heard it", c.second, term, c.leader)

@@ -100,10 +100,10 @@ func (h hanging) schedule(s *stage) {
 			return
 		}
 		crashed = true
-		s.isolate(p, h.early)
+		s.world.Isolate(p, h.early)
 		s.world.At(0, func() { s.world.Crash(p) })
 		s.world.At(time.Millisecond+time.Nanosecond, func() {
-			s.isolate(p, false)
+			s.world.Isolate(p, false)
 			s.world.Start(p)
 			s.broadcast(p, func() {})
 		})

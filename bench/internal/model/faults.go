@@ -10,12 +10,7 @@ import (
 func (c *Cluster) Slow(p process.ID, times int) { c.machines[p-1].slowness = times }
 
 // Isolate cuts all links of a process for good. It needs Config.Free.
-func (c *Cluster) Isolate(p process.ID) {
-	for _, other := range c.world.All() {
-		c.world.Cut(p, other, other != p)
-		c.world.Cut(other, p, other != p)
-	}
-}
+func (c *Cluster) Isolate(p process.ID) { c.world.Isolate(p, true) }
 
 // Kill ends a process for good, as kill -9 does: the others see its connections end. If it is silent, its
 // whole machine is lost, and they see nothing. The clients of the process look for the leader.
