@@ -174,9 +174,9 @@ func proposeNoop(log tob.Log, l register.Instance) {
 	log.Propose(l, log.Round(l, register.Round{}), tob.Noop())
 }
 
-// watch runs a timer while an instance has begun and is not delivered. If nothing is delivered in time, all
-// those instances count as claimed. Only those of the window become late: their owners have had time. That
-// is not so while a link is full, because a suggestion, an answer or a decision may wait there.
+// watch runs a timer while an instance has begun and is not delivered. Those that are not delivered in time
+// count as claimed. If none is, those of the window become late: their owners have had time. That is not so
+// while a link is full, because a suggestion, an answer or a decision may wait there.
 func (c *coordinator) watch(log tob.Log) {
 	next, limit := log.Window()
 	if c.watched.next != 0 || log.Highest() < next {
@@ -184,8 +184,11 @@ func (c *coordinator) watch(log tob.Log) {
 	}
 	c.watched, c.arriving = progress{next, limit, log.Highest()}, false
 	c.clock.After(c.patience, func() {
-		if w := c.watched; w.next == c.broadcast.Next() && !c.arriving {
-			c.claimed, c.late = max(c.claimed, w.highest+1), min(w.highest+1, w.limit)
+		if w, now := c.watched, c.broadcast.Next(); now <= w.highest && !c.arriving {
+			c.claimed = max(c.claimed, w.highest+1)
+			if now == w.next {
+				c.late = min(w.highest+1, w.limit)
+			}
 		}
 		c.watched = progress{}
 	})
