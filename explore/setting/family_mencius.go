@@ -11,7 +11,7 @@ func ofMencius() []Row {
 	timed.Timers = true
 	return []Row{
 		{owners("mencius", 2, 1, 0, 1, 1).led(), 3060, 7452, 30, false},
-		{timed, 158986, 485392, 35, true},
+		{timed, 160177, 488618, 35, true},
 		{owners("mencius", 3, 0, 1, 1, 1), 10853, 28674, 30, false},
 		{owners("mencius", 2, 1, 1, 1, 1).led(), 308533, 958512, 43, true},
 		{owners("mencius", 2, 0, 0, 0, 1, 0), 494, 1274, 23, false},
