@@ -4,6 +4,7 @@ package docs
 
 import (
 	"go/ast"
+	"go/doc"
 	"go/parser"
 	"go/token"
 	"io/fs"
@@ -26,7 +27,7 @@ type declared map[string]bool
 
 func declaredIn(t *testing.T, tree string) declared {
 	t.Helper()
-	all := declared{}
+	all, positions, packages := declared{}, token.NewFileSet(), map[string][]*ast.File{}
 	err := fs.WalkDir(os.DirFS(tree), ".", func(name string, entry fs.DirEntry, err error) error {
 		if slices.Contains([]string{".git", "internal", "testdata", "node_modules"}, path.Base(name)) &&
 			entry.IsDir() {
@@ -35,14 +36,30 @@ func declaredIn(t *testing.T, tree string) declared {
 		if err != nil || path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
 			return err
 		}
-		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(tree, name), nil, 0)
+		file, err := parser.ParseFile(positions, filepath.Join(tree, name), nil, 0)
 		if err == nil && file.Name.Name != "main" {
 			all.addFile(file)
+			packages[path.Dir(name)] = append(packages[path.Dir(name)], file)
 		}
 		return err
 	})
 	require.NoError(t, err)
+	for _, files := range packages {
+		all.addPromoted(t, positions, files)
+	}
 	return all
+}
+
+// addPromoted adds the methods that the types of a package get from an embedded unexported type.
+func (d declared) addPromoted(t *testing.T, positions *token.FileSet, files []*ast.File) {
+	t.Helper()
+	p, err := doc.NewFromFiles(positions, files, "")
+	require.NoError(t, err)
+	for _, owner := range p.Types {
+		for _, method := range owner.Methods {
+			d[owner.Name+"."+method.Name] = true
+		}
+	}
 }
 
 func (d declared) add(owner *ast.Ident, names ...*ast.Ident) {
