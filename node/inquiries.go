@@ -84,4 +84,5 @@ func (*Registers) summarize(context.Context, *summary) error { return nil }
 
 func (n *Node) timing() (Timeouts, Limits) { return n.config.timing() }
 
+//nolint:unparam // The interface kind asks for limits, which registers lack.
 func (r *Registers) timing() (Timeouts, Limits) { return r.config.EffectiveTimeouts(), Limits{} }

@@ -17,7 +17,7 @@ func TestClaimsAreAboutLinesThatExist(t *testing.T) {
 		for _, f := range all() {
 			for _, c := range f.charts(s) {
 				c.Scale = s
-				for _, p := range c.points() {
+				for _, p := range ownPoints(&c) {
 					p.Values = []float64{1}
 				}
 				charts = append(charts, (&runner{}).result(c))

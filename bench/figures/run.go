@@ -43,7 +43,7 @@ func Run(ctx context.Context, c Config, chart func(Chart) error) error {
 			for _, planned := range f.charts(s) {
 				planned.Scale = s
 				charts = append(charts, planned)
-				r.all += len(planned.points()) * r.repetitions(s)
+				r.all += len(ownPoints(&planned)) * r.repetitions(s)
 			}
 		}
 	}
@@ -67,8 +67,8 @@ type runner struct {
 	chart     string // That is being measured.
 }
 
-// points gives the chart copies of its points, so that its figure can be measured again, and returns them.
-func (c *Chart) points() (all []*Point) {
+// ownPoints gives a chart copies of its points, so that its figure can be measured again, and returns them.
+func ownPoints(c *Chart) (all []*Point) {
 	c.Lines = slices.Clone(c.Lines)
 	for i := range c.Lines {
 		l := &c.Lines[i]
@@ -98,7 +98,7 @@ func (r *runner) progress(more int) {
 func (r *runner) measure(ctx context.Context, c *Chart) error {
 	r.chart = c.Name
 	r.progress(0)
-	switch points := c.points(); {
+	switch points := ownPoints(c); {
 	case c.Scale == Paper:
 		return r.simulate(ctx, points)
 	case points[0].recovered != nil:
@@ -180,7 +180,7 @@ func (r *runner) recover(ctx context.Context, points []*Point) error {
 func (r *runner) result(c Chart) Chart {
 	c.Name, c.Host = nameOf(c, c.Scale), r.host
 	c.Conditions += "; " + r.conditions(c.Scale)
-	for _, p := range c.points() {
+	for _, p := range ownPoints(&c) {
 		p.Spread = bench.SpreadOf(p.Values)
 	}
 	return c

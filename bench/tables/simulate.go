@@ -49,7 +49,8 @@ func (c contender) simulate(ctx context.Context, v seasons.Variant, p Places) (*
 	if s.Cluster, err = model.Start(ctx, config, 0); err != nil {
 		return nil, err
 	}
-	return s, s.Pass(ctx, max(settling, 10*between.Longest()))
+	err = s.Pass(ctx, max(settling, 10*between.Longest()))
+	return s, err
 }
 
 // buildChanges makes a process of CASPaxos, and the requests of its client.

@@ -38,10 +38,12 @@ func (l *lifetime) take(args [][]byte, allowed string) int {
 
 // parseLifetime is take for a command that has no other options.
 func parseLifetime(args [][]byte, allowed string) (l lifetime, ok bool) {
-	for n := 0; len(args) > 0; args = args[n:] {
-		if n = l.take(args, allowed); n == 0 {
+	for len(args) > 0 {
+		n := l.take(args, allowed)
+		if n == 0 {
 			return l, false
 		}
+		args = args[n:]
 	}
 	return l, true
 }

@@ -88,7 +88,7 @@ func imageOf(tables []*table, shared *sharing, write func(sink) error) func(io.W
 	})
 	return func(w io.Writer) error {
 		for _, t := range tables {
-			defer t.bytes.repay()
+			defer t.bytes.repay() //nolint:gocritic // Each table is needed until the image is written.
 		}
 		if err := check(); err != nil {
 			return err

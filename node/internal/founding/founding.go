@@ -108,7 +108,8 @@ func Open(h Host) (*Founding, error) {
 			f.charter = append(f.charter, stored.Directories[p])
 		}
 	}
-	return f, f.remember(f.charter) // This also mends a lost peers.json.
+	err = f.remember(f.charter) // This also mends a lost peers.json.
+	return f, err
 }
 
 // Note keeps a greeting in memory, and reports whether that is all that may be done with it. It runs on the

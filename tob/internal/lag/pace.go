@@ -78,7 +78,7 @@ type Own struct {
 }
 
 // NewOwn begins with a pace, which counts from the first heartbeat on.
-func NewOwn(first Pace) Own { return Own{meter: meter{pace: first}} }
+func NewOwn(first Pace) Own { return Own{pace: first} }
 
 // Pace is Abreast before the first heartbeat.
 func (o *Own) Pace() Pace {
