@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -69,7 +68,10 @@ func (c contender) openChanges(at node.Config) (member, error) {
 		a.read = nil // An interrupted round may have left it.
 		for range c.steps() {
 			o, err := r.Change(ctx, a.key, a.next())
-			if err = cmp.Or(err, a.take(o)); err != nil {
+			if err != nil {
+				return err
+			}
+			if err := a.take(o); err != nil {
 				return err
 			}
 		}

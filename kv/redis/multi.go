@@ -176,7 +176,8 @@ func (c *call) exec() error {
 		return nil
 	}
 	s := &t.steps
-	if s.reads = s.watched != nil; s.reads {
+	s.reads = s.watched != nil
+	if s.reads {
 		for _, key := range s.watched.keys {
 			s.place(key)
 		}

@@ -45,7 +45,8 @@ func (s *site) host(id process.ID) *host { return cmp.Or(s.hosts[id], &host{id: 
 // open starts a process. An emptied one gets another directory.
 func (o registerRules) open(c node.RegistersConfig) (*node.Registers, error) {
 	h := o.hosts[c.Process]
-	if c.Preset = node.WAN; h.emptied {
+	c.Preset = node.WAN
+	if h.emptied {
 		c.Dir = "emptied"
 	}
 	if o.origin != nil && !h.started && !c.Join {

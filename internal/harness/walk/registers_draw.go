@@ -61,7 +61,8 @@ func (d *drawer) stepOnRegisters(of *operator) Step {
 	members := slices.Concat(o.newest.Members(), o.newest.Target)
 	s := Step{Do: pick(d, d.urn...), P: pick(d, members...), Haste: d.haste()}
 	if d.IntN(5) == 0 || len(o.serving()) == 0 && d.IntN(4) > 0 {
-		if s.Do = Start; len(o.cuts) > 0 || o.host(s.P).runs() && !o.host(s.P).able() {
+		s.Do = Start
+		if len(o.cuts) > 0 || o.host(s.P).runs() && !o.host(s.P).able() {
 			s.Do = Mend
 		}
 	}

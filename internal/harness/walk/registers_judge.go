@@ -74,7 +74,8 @@ func (o registerRules) judge(bool) {
 		})
 	}
 	demand(Continues, o.numbers.look(), "a restored cluster")
-	if o.served = true; o.steady() && !slices.Equal(o.newest.Acceptors(), o.goal) {
+	o.served = true
+	if o.steady() && !slices.Equal(o.newest.Acceptors(), o.goal) {
 		fail(AsAsked, "the acceptors are %v: expected %v", o.newest.Acceptors(), o.goal)
 	}
 }

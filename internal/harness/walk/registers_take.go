@@ -168,7 +168,8 @@ func (o registerRules) take(s Step) {
 		o.do(s)
 	})
 	time.Sleep(s.Haste)
-	if o.served = false; s.Haste == 0 {
+	o.served = false
+	if s.Haste == 0 {
 		o.judge(true)
 	}
 	o.look()
@@ -282,7 +283,8 @@ func (o registerRules) edit(s Step) {
 		return
 	}
 	demand(Ends, err, "the command at %v", at.id)
-	if o.goal, o.asked = goal, e; !safe {
+	o.goal, o.asked = goal, e
+	if !safe {
 		fail(Serves, "%v reaches only %v of %v: expected a refusal", at.id, reached, goal)
 	}
 	if s.Haste > 0 {

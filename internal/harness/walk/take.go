@@ -84,7 +84,8 @@ func (o logRules) take(s Step) {
 	defer await() //nolint:errcheck // The step may end the walk.
 	defer interrupt()
 	must = o.do(s, must)
-	if o.served = false; s.Haste > 0 {
+	o.served = false
+	if s.Haste > 0 {
 		time.Sleep(s.Haste - time.Since(begun))
 		interrupt()
 	}

@@ -88,7 +88,8 @@ func ByName(name string) (Composition, error) {
 	}
 	for _, f := range candidates {
 		for _, c := range f() {
-			if found.Store(c.Name, f); c.Name == bare {
+			found.Store(c.Name, f)
+			if c.Name == bare {
 				return c.complete(), nil
 			}
 			names = append(names, Prefix+c.Name)
