@@ -302,6 +302,7 @@ linters:
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/tooling/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/tooling/launch/*.go" # Writes configurations, for commands.
+            - "!${config-path}/internal/tooling/torture/damage_test.go" # Damages the files of a process.
             - "!${config-path}/internal/journal/*.go" # The state machine of the torture, with its file.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/mountguard/*.go" # A file system, for node and machine.
@@ -433,7 +434,8 @@ linters:
       # An analyzer is a variable by the convention of go/analysis, and a law is a table.
       - path: ^internal/tooling/laws/
         linters: [gochecknoglobals]
-      - path-except: "^(process|retransmit|omega|leader|register|consensus|tob|seasons|sim|internal/tooling/stage\
+      - path-except: "^(process|retransmit|omega|leader|register|consensus|tob|seasons|sim\
+          |internal/tooling/(stage|tabletest)|internal/harness/figures\
           |internal/killboard/(flawed|broken(retransmit|omega|leader|register|consensus|tob|table)))/"
         linters: [forbidigo]
         text: comes from process

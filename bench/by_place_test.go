@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
 	"paxon/bench/rtt"
+	"paxon/internal/tooling/plot"
 )
 
 // inPlaces is a configuration with the processes in some places.

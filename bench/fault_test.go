@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // TestWindows counts a gap in the window in which it ends.

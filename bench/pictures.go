@@ -6,15 +6,19 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
-// Draw draws the report into an existing directory, with the files of plot.Style.Save for each picture. For
+// Style is the form of the pictures that Draw writes. Width is in inches, and 0 means 800 pixels of a screen.
+// NoTitle leaves the title and the conditions to the caption, which is in the picture's text file.
+type Style = plot.Style
+
+// Draw draws the report into an existing directory, each picture as SVG, PNG, PDF, CSV and text. For
 // each number that differs between the points, it draws the messages a second and the latencies by that
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.
 // Points with faults have one picture, faults, with their timelines side by side. The costs of each process
 // are in the file processes.csv, and the latencies of each place in places.csv.
-func (r Report) Draw(dir string, style plot.Style) error {
+func (r Report) Draw(dir string, style Style) error {
 	if len(r.Points) == 0 {
 		return nil
 	}

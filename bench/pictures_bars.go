@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // compared is the picture of a figure with a bar for each point. The point with the most messages a second

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 	"paxon/seasons/catalog"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // abscissa is a number that pictures can have along their width.

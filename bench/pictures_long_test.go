@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 	"paxon/seasons/catalog"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // addPlaces adds a picture of bars by place for each load. The variants stand side by side.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // addStudies adds the pictures of latency against throughput, and of what happened over time.

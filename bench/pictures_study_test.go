@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 func TestATimelineWithoutLatenciesHasNoPictureOfThem(t *testing.T) {

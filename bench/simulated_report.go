@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"paxon/bench/internal/model"
-	"paxon/bench/plot"
 	"paxon/internal/tooling/terminal"
 )
 
@@ -166,7 +165,7 @@ func (p *predicted) busiestRow() []any {
 
 // Draw draws the pictures of Report.Draw. The label of the Y axis says that they are simulated, so that a
 // picture without a title and its CSV say so too.
-func (p Prediction) Draw(dir string, style plot.Style) error {
+func (p Prediction) Draw(dir string, style Style) error {
 	if len(p.points) == 0 {
 		return nil
 	}

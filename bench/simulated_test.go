@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench/internal/model"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // simulatedConfig has the times of the command.

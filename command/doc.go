@@ -16,7 +16,7 @@
 //	command/internal/operate   flags and help of the commands that package command/serve has too
 //	command/internal/shell     the root command, mistakes in a command line, signals, exit statuses
 //	command/internal/simulate  random runs; command/internal/violation writes the folder of a violation
-//	command/torture            faults on real processes; the judge of the etcd example uses it too
+//	internal/tooling/torture   faults on real processes; the judge of the etcd example uses it too
 //	cmd/paxon/cluster          clusters on this machine; the examples use it too
 //
 // For js/wasm this package is only a Main that answers the teaching page. The files of the commands have the

@@ -11,7 +11,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
 	"paxon/command/internal/torturecmd"
-	"paxon/command/torture"
+	"paxon/internal/tooling/torture"
 	"paxon/node"
 	"paxon/sim/liar"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/torturecmd"
-	"paxon/command/torture"
+	"paxon/internal/tooling/torture"
 )
 
 func TestNoRowOrSumContradictsTheVerdict(t *testing.T) {

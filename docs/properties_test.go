@@ -60,7 +60,7 @@ func readProperties(t *testing.T) (all []property, rows definitions) {
 			for _, m := range defined.FindAllStringSubmatch(text, -1) {
 				rows[[2]string{dir, words(m[1])}] = words(strings.ReplaceAll(m[2], "//", ""))
 			}
-		} else if strings.HasPrefix(dir, "command/torture") {
+		} else if strings.HasPrefix(dir, "internal/tooling/torture") {
 			for _, m := range quoted.FindAllStringSubmatch(text, -1) {
 				all = append(all, property{name: m[1], dir: dir})
 			}

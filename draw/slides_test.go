@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/draw"
+	"paxon/internal/harness/figures"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
-	"paxon/sim/figures"
 	"paxon/sim/tell"
 )
 

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/sim"
-	"paxon/teach/scene"
 )
 
 // showsDetectors says whether the election is the subject of a run: nothing else runs, or Spring is its only

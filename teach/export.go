@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"paxon/draw"
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
 	"paxon/sim"
-	"paxon/teach/scene"
 )
 
 // File is a file of an export.

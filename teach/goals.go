@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unicode"
 
+	"paxon/internal/tooling/scene"
 	"paxon/sim"
-	"paxon/teach/scene"
 )
 
 // goals says how far a run has come with each goal of the task. A prohibition is met once all else is.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/register"
-	"paxon/teach/scene"
 )
 
 // The most rounds and instances that a table shows.

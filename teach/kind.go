@@ -3,11 +3,11 @@ package teach
 import (
 	"slices"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/sim"
 	"paxon/teach/internal/changes"
-	"paxon/teach/scene"
 )
 
 // kind is all that the page does differently for a kind of protocol. Each run has one, which Library.kindOf

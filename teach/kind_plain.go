@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"paxon/internal/killboard/flawed"
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/testfile"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach/internal/protocols"
-	"paxon/teach/scene"
 )
 
 // plain is the kind of the protocols that choose one value for each instance, and of a learner's parts.

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/sim"
 	"paxon/teach/internal/changes"
 	"paxon/teach/internal/protocols"
-	"paxon/teach/scene"
 )
 
 func (k casPaxos) rules(r *Run) (title, text string) {

@@ -7,10 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons/raft"
-	"paxon/teach/scene"
 )
 
 // replica is a process of Raft. A crashed one has only what its disk has.

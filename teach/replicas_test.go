@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 func TestRaftCrownsTheWinnerAndNotTheTrusted(t *testing.T) {

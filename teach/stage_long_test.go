@@ -9,8 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/tooling/scene"
 	"paxon/teach"
-	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/sim"
 	"paxon/sim/tell"
-	"paxon/teach/scene"
 )
 
 // Stills plays a story, and returns the picture of each step with its text.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
 	"paxon/teach"
-	"paxon/teach/scene"
 	"paxon/teach/stories"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 // telling is a story on a desk.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"paxon/internal/tooling/scene"
 	"paxon/sim"
-	"paxon/teach/scene"
 )
 
 // View is all that the page shows.

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 func TestByName(t *testing.T) {

@@ -2,7 +2,7 @@ package figures
 
 import (
 	"paxon/bench"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 	"paxon/seasons"
 )
 

@@ -6,8 +6,8 @@ import (
 	"io"
 
 	"paxon/bench"
-	"paxon/bench/plot"
 	"paxon/internal/tooling/grid"
+	"paxon/internal/tooling/plot"
 )
 
 // Chart is a picture with its values. Until Run measures it, its Name is that of the claims, such as "23a".
@@ -118,9 +118,9 @@ func (l Line) text(x float64) string {
 	return ""
 }
 
-// Draw draws the chart into an existing directory, with the files of plot.Style.Save. With "" it draws
+// Draw draws the chart into an existing directory, as bench.Report.Draw does. With "" it draws
 // nothing.
-func (c Chart) Draw(dir string, style plot.Style) error {
+func (c Chart) Draw(dir string, style bench.Style) error {
 	if dir == "" {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"paxon/bench"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 func byProcesses(numbers []int) plot.Axis {

@@ -11,10 +11,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
-	"paxon/bench/plot"
 	"paxon/examples/coded"
 	"paxon/internal/tooling/bandwidth"
 	"paxon/internal/tooling/grid"
+	"paxon/internal/tooling/plot"
 	"paxon/seasons/catalog"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // maxSize is the most bytes of a payload. All systems take that by default.

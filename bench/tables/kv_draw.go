@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // drawStores draws throughput and p99 by clients: of each workload, or else of writes and of reads.

@@ -10,7 +10,7 @@ import (
 
 	"paxon/bench"
 	"paxon/bench/internal/journal"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 	"paxon/seasons/catalog"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 func TestSeasons(t *testing.T) {

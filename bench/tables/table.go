@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"paxon/bench"
-	"paxon/bench/plot"
 	"paxon/internal/text"
 	"paxon/internal/tooling/grid"
+	"paxon/internal/tooling/plot"
 )
 
 // Source says where the values of a row come from.
@@ -180,9 +180,9 @@ func (r Result) LeastWidth() float64 {
 	return r.scores.LeastWidth()
 }
 
-// Draw draws the pictures into an existing directory, with the files of plot.Style.Save. With "" it draws
+// Draw draws the pictures into an existing directory, as bench.Report.Draw does. With "" it draws
 // nothing.
-func (r Result) Draw(dir string, style plot.Style) error {
+func (r Result) Draw(dir string, style bench.Style) error {
 	if dir == "" {
 		return nil
 	}

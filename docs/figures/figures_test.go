@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/draw"
+	"paxon/internal/harness/figures"
 	"paxon/sim"
-	"paxon/sim/figures"
 )
 
 var rewrite = flag.Bool("rewrite", false, "draw the figures anew")

@@ -122,7 +122,7 @@ func (s Setting) checkSuspicions() error {
 }
 
 var errTable = errors.New("this search has no table of counters: expected another variant; " +
-	"go test ./seasons/table/tabletest searches the log of the season table")
+	"go test ./internal/tooling/tabletest searches the log of the season table")
 
 // model checks the setting, and returns its model.
 func (s Setting) model() (m explore.Model, err error) {

@@ -3,7 +3,7 @@
 //
 //	Implements   Check and Draw of a History
 //	Uses         Porcupine
-//	Used by      command/torture
+//	Used by      internal/tooling/torture
 //
 // A History has all calls, and the whole journal of one replica at the end. That journal tells whether a
 // command without an answer took effect, and where.

@@ -3,7 +3,7 @@ package killboard
 import (
 	"paxon/conformance"
 	"paxon/internal/killboard/brokentable"
-	"paxon/seasons/table/tabletest"
+	"paxon/internal/tooling/tabletest"
 )
 
 // Table is the log on a table of counters.

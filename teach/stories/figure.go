@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
 	"paxon/teach"
-	"paxon/teach/scene"
 )
 
 // figure is the picture of a step.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/tooling/scene"
 	"paxon/teach"
-	"paxon/teach/scene"
 )
 
 // attempt gives orders in the task of a story. It returns the goals as the page lists them, and the one that

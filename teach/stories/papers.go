@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach"
-	"paxon/teach/scene"
 )
 
 //go:embed papers/*.html

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"paxon/caspaxos/caspaxostest"
+	"paxon/internal/tooling/scene"
 	"paxon/teach"
 	"paxon/teach/internal/changes"
-	"paxon/teach/scene"
 )
 
 // changeSheet is what the handout says of CASPaxos.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/tooling/scene"
 	"paxon/teach"
-	"paxon/teach/scene"
 )
 
 func TestSomePicturesShowWhatTheirStepsSay(t *testing.T) {

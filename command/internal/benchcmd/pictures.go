@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/bench/plot"
 	"paxon/command/internal/cli"
+	"paxon/internal/tooling/plot"
 )
 
 // PictureOptions are the flags of paxon bench that are about pictures.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
-	"paxon/command/torture"
 	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/torture"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"

@@ -8,8 +8,8 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
-	"paxon/command/torture"
 	"paxon/internal/tooling/bandwidth"
+	"paxon/internal/tooling/torture"
 	"paxon/process"
 )
 

@@ -13,10 +13,10 @@ import (
 	"sync"
 	"time"
 
-	"paxon/command/torture"
 	"paxon/internal/ports"
 	"paxon/internal/tooling/launch"
 	"paxon/internal/tooling/proxy"
+	"paxon/internal/tooling/torture"
 	"paxon/node/disks"
 	"paxon/process"
 )

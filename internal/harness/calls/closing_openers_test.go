@@ -14,10 +14,10 @@ import (
 	"paxon/client"
 	"paxon/client/clienttest"
 	local "paxon/cmd/paxon/cluster"
-	"paxon/command/torture"
 	"paxon/internal/journal"
 	"paxon/internal/rows"
 	"paxon/internal/tooling/links"
+	"paxon/internal/tooling/torture"
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/kv/host"
@@ -41,34 +41,34 @@ import (
 
 // openers has each public type by its folder and its name.
 var openers = map[string]opener{
-	"bench.BandwidthProber":        closableBandwidthProber,
-	"bench.Prober":                 closableProber,
-	"internal/tooling/links.Links": closableRelays,
-	"client.Client":                closableClient,
-	"client.Quorum":                closableQuorum,
-	"client.Stream":                closableClientStream,
-	"client/clienttest.Cluster":    closableFakeCluster,
-	"cmd/paxon/cluster.Input":      closableInput,
-	"command/torture.Proxies":      closableProxies,
-	"internal/journal.Server":      closableJournal,
-	"kv/commuting.Engine":          closableCommuting,
-	"kv/host.Process":              closableStore,
-	"kv/ordered.Engine":            closableOrdered,
-	"kv/redis.Server":              closableRedis,
-	"machine.Follower":             closableFollower,
-	"machine.Replica":              closableReplica,
-	"machine/image.Store":          closableImages,
-	"node.Node":                    closableNode,
-	"node.Registers":               closableRegisters,
-	"node.Survivor":                closableSurvivor,
-	"node/api.Server":              closableAPI,
-	"node/disks.Disks":             closableDisks,
-	"node/link.Links":              closableLinks,
-	"node/memory.Set":              closableSet,
-	"internal/rows.Watched":        closableWatched,
-	"node/storage.Stopped":         closableStopped,
-	"node/storage.Storage":         closableStorage,
-	"node/stream.Stream":           closableStream,
+	"bench.BandwidthProber":            closableBandwidthProber,
+	"bench.Prober":                     closableProber,
+	"internal/tooling/links.Links":     closableRelays,
+	"client.Client":                    closableClient,
+	"client.Quorum":                    closableQuorum,
+	"client.Stream":                    closableClientStream,
+	"client/clienttest.Cluster":        closableFakeCluster,
+	"cmd/paxon/cluster.Input":          closableInput,
+	"internal/tooling/torture.Proxies": closableProxies,
+	"internal/journal.Server":          closableJournal,
+	"kv/commuting.Engine":              closableCommuting,
+	"kv/host.Process":                  closableStore,
+	"kv/ordered.Engine":                closableOrdered,
+	"kv/redis.Server":                  closableRedis,
+	"machine.Follower":                 closableFollower,
+	"machine.Replica":                  closableReplica,
+	"machine/image.Store":              closableImages,
+	"node.Node":                        closableNode,
+	"node.Registers":                   closableRegisters,
+	"node.Survivor":                    closableSurvivor,
+	"node/api.Server":                  closableAPI,
+	"node/disks.Disks":                 closableDisks,
+	"node/link.Links":                  closableLinks,
+	"node/memory.Set":                  closableSet,
+	"internal/rows.Watched":            closableWatched,
+	"node/storage.Stopped":             closableStopped,
+	"node/storage.Storage":             closableStorage,
+	"node/stream.Stream":               closableStream,
 }
 
 const (

@@ -51,8 +51,8 @@ func TestCloseTakesConcurrentCalls(t *testing.T) {
 
 // elsewhere has the types that cannot be in openers, with the reason.
 var elsewhere = map[string]string{
-	"examples/pebbled.Store":     "its package has the test, because it needs a Go that Pebble knows",
-	"command/torture.Namespaces": "its Close changes the network of the machine",
+	"examples/pebbled.Store":              "its package has the test, because it needs a Go that Pebble knows",
+	"internal/tooling/torture.Namespaces": "its Close changes the network of the machine",
 }
 
 func TestEachPublicCloseHasAnOpener(t *testing.T) {

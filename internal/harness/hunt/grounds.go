@@ -293,7 +293,8 @@ func (d *drawer) terms() func() (job, bool) {
 // deadlines cuts real processes of the store off, and checks that no late change overwrites a later one.
 func (d *drawer) deadlines(clone string) func() (job, bool) {
 	return func() (job, bool) {
-		const flags = "-tags long -count=1 ./command/torture -run ^TestTheStoreIsTimely$ -seed %d -cuts 40"
+		const flags = "-tags long -count=1 ./internal/tooling/torture -run ^TestTheStoreIsTimely$ " +
+			"-seed %d -cuts 40"
 		args := append([]string{"go", "test", "-C", clone}, commandf(flags, d.seeds(1))...)
 		return job{args: args, units: 1}, true
 	}

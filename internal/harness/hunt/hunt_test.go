@@ -142,8 +142,8 @@ func TestTheSeedDeterminesTheJobs(t *testing.T) {
 		"bash " + clone + "/.ci/fuzz 20000x .",
 		"go test -C " + clone + " -tags hunt -count=1 -timeout 0 -run ^TestX$",
 		"bash " + clone + "/.ci/tests sweeps",
-		"go test -C " + clone + " -tags long -count=1 ./command/torture -run ^TestTheStoreIsTimely$ " +
-			"-seed 100 -cuts 40",
+		"go test -C " + clone + " -tags long -count=1 ./internal/tooling/torture " +
+			"-run ^TestTheStoreIsTimely$ -seed 100 -cuts 40",
 	})
 }
 

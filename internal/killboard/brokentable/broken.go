@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"paxon/conformance"
+	"paxon/internal/tooling/tabletest"
 	"paxon/process"
 	"paxon/seasons/table"
-	"paxon/seasons/table/tabletest"
 )
 
 // Part is a broken log.

@@ -3,8 +3,8 @@ package course
 import (
 	"strconv"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
-	"paxon/teach/scene"
 )
 
 func (d *deck) proof() {

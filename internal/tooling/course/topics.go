@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strconv"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
-	"paxon/teach/scene"
 )
 
 // topic is some slides without a run. Their texts have the paper's words.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 // lanes draws a run: a lane for each node, which ends in a card with its present state.

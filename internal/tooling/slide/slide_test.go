@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/tooling/scene"
 	"paxon/internal/tooling/slide"
-	"paxon/teach/scene"
 )
 
 func TestALongWordMakesFewShapes(t *testing.T) {

@@ -1,6 +1,6 @@
 package slide
 
-import "paxon/teach/scene"
+import "paxon/internal/tooling/scene"
 
 // New begins a slide with a small title and one thought. It returns the area below them.
 func New(title, text string) (*Page, Area) {

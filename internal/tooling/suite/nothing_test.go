@@ -8,6 +8,7 @@ import (
 
 	"paxon/caspaxos/caspaxostest"
 	"paxon/conformance"
+	"paxon/internal/tooling/tabletest"
 	"paxon/kv/ordered/orderedtest"
 	"paxon/leader/leadertest"
 	"paxon/machine/machinetest"
@@ -16,7 +17,6 @@ import (
 	"paxon/machine/survey/surveytest"
 	"paxon/retransmit/retransmittest"
 	"paxon/seasons"
-	"paxon/seasons/table/tabletest"
 	"paxon/sim"
 	"paxon/tob/tobtest"
 )

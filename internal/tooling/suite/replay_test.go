@@ -11,6 +11,7 @@ import (
 	"paxon/internal/killboard/brokenomega"
 	"paxon/internal/killboard/brokenretransmit"
 	"paxon/internal/killboard/brokentob"
+	"paxon/internal/tooling/tabletest"
 	"paxon/kv/ordered/orderedtest"
 	"paxon/leader"
 	"paxon/leader/leadertest"
@@ -19,7 +20,6 @@ import (
 	"paxon/process"
 	"paxon/retransmit/retransmittest"
 	"paxon/seasons"
-	"paxon/seasons/table/tabletest"
 	"paxon/tob/tobtest"
 )
 

@@ -7,10 +7,10 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/history/keys"
+	"paxon/internal/tooling/scene"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
-	"paxon/teach/scene"
 )
 
 // Cast is what the stage shows of a process: a note beside its name, and its facts. Their rounds are whole.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 func each(t *testing.T, test func(t *testing.T, c *Chapter)) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/process"
-	"paxon/teach/scene"
 )
 
 // game is a student's attempt at a chapter.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 // mostMoves bounds the replay of a link.

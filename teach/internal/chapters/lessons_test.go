@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 func last(r Reply) Frame { return r.Frames[len(r.Frames)-1] }

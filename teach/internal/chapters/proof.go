@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/tooling/scene"
 	"paxon/process"
-	"paxon/teach/scene"
 )
 
 // argument is the proof of agreement, on a run of Paxos in which two rounds have chosen a value.

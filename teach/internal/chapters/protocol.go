@@ -3,10 +3,10 @@ package chapters
 import (
 	"slices"
 
+	"paxon/internal/tooling/scene"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/multi"
-	"paxon/teach/scene"
 )
 
 // rung is how far a protocol has come on its way to Paxos. Each has the rules of those before it.

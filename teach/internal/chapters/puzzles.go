@@ -1,6 +1,6 @@
 package chapters
 
-import "paxon/teach/scene"
+import "paxon/internal/tooling/scene"
 
 // splitFive is for five acceptors. C, D and E have chosen Y, and A and B are left with X. Then D and E crash,
 // and Ann begins round 3.

@@ -3,7 +3,7 @@ package chapters
 import (
 	"slices"
 
-	"paxon/teach/scene"
+	"paxon/internal/tooling/scene"
 )
 
 // cast is a scene of those processes that have facts.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/tooling/scene"
 	"paxon/process"
 	"paxon/register"
-	"paxon/teach/scene"
 )
 
 func (r *run) scene() scene.Scene {

@@ -1,4 +1,4 @@
-// A scene: what the components of this folder draw. It knows no engine. Package teach/scene has its Go types.
+// A scene: what the components of this folder draw. It knows no engine. Its Go types are in internal/tooling/scene.
 
 export interface Scene {
   nodes: Actor[];

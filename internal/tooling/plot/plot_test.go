@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 func lines() plot.Picture {

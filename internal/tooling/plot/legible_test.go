@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/bench/plot"
+	"paxon/internal/tooling/plot"
 )
 
 // looks are the strokes and shapes of a picture without places, by the name of the series before it.

@@ -5,7 +5,7 @@ package tabletest_test
 import (
 	"testing"
 
-	"paxon/seasons/table/tabletest"
+	"paxon/internal/tooling/tabletest"
 )
 
 func TestRandomRuns(t *testing.T) { randomRuns(t, 400) }

@@ -9,9 +9,9 @@ import (
 
 	"paxon/conformance"
 	"paxon/internal/killboard/brokentable"
+	"paxon/internal/tooling/tabletest"
 	"paxon/process"
 	"paxon/seasons/table"
-	"paxon/seasons/table/tabletest"
 )
 
 func TestFewRandomRuns(t *testing.T) { randomRuns(t, 50) }

@@ -10,8 +10,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/harness/figures"
 	"paxon/sim"
-	"paxon/sim/figures"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite the expected transcripts in testdata")
