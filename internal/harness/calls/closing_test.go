@@ -57,7 +57,7 @@ var elsewhere = map[string]string{
 
 func TestEachPublicCloseHasAnOpener(t *testing.T) {
 	method := regexp.MustCompile(`(?m)^func \(\w+ \*?([A-Z]\w*)(\[\w+\])?\) Close\(`)
-	found := []string{"machine.Replica"} // It has the method of an unexported type.
+	var found []string
 	module := os.DirFS("../../..")
 	err := fs.WalkDir(module, ".", func(name string, entry fs.DirEntry, err error) error {
 		switch {
