@@ -267,10 +267,11 @@ func (w *World) markTurn(h *Host) {
 	if !ok || w.Lies(h.id) {
 		return
 	}
-	before, now := h.leader, orZero(p.Leader())
-	if h.leader = now; now == before {
+	now := orZero(p.Leader())
+	if now == h.leader {
 		return
 	}
+	h.leader = now
 	if now == 0 {
 		w.Marks.Make(Leaderless)
 		return

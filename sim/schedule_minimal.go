@@ -199,7 +199,6 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 	}
 	s.Lines = s.Lines[:min(len(s.Lines), int(last)-1)]
 	var kept []Intervention
-
 	for _, i := range s.Interventions {
 		links := slices.DeleteFunc(slices.Clone(i.Links), func(l Link) bool {
 			return l.From == last || l.To == last

@@ -162,8 +162,7 @@ func (s Schedule) validPlace(i Intervention) error {
 		named := slices.Concat(e.Add, e.Learn, e.Remove)
 		return s.validProcesses(append(named, i.Process, cmp.Or(e.Leader, 1))...)
 	case ActTwins, ActLie:
-		named := slices.Concat(i.Sees[0], i.Sees[1])
-		return cmp.Or(s.validProcesses(append(named, i.Process)...), validLie(i))
+		return s.validLie(i)
 	case ActFailover, ActHint, ActPause:
 		return s.validUpset(i)
 	case ActBroadcast:
@@ -191,7 +190,10 @@ func (s Schedule) validProcesses(some ...process.ID) error {
 	return nil
 }
 
-func validLie(i Intervention) error {
+func (s Schedule) validLie(i Intervention) error {
+	if err := s.validProcesses(slices.Concat(i.Sees[0], i.Sees[1], []process.ID{i.Process})...); err != nil {
+		return err
+	}
 	switch {
 	case i.Act == ActTwins:
 	case i.byHand() && (i.Payload == "" || i.To == i.Process):

@@ -49,7 +49,8 @@ func (d *Desk) Handle(q Request) Reply {
 		e.busy = busy
 		return Reply{Busy: &e.busy}
 	}
-	if d.errand = nil; e.stopped && e.reply.View != nil {
+	d.errand = nil
+	if e.stopped && e.reply.View != nil {
 		e.reply.Notice = fmt.Sprintf("stopped at event %d", d.run.At())
 	} else if e.stopped { // An export leaves the page where it is.
 		e.reply.Notice = fmt.Sprintf("stopped at event %d", e.busy.Event)

@@ -85,8 +85,9 @@ func (s *simulation) buildChanges(h seasons.Host) sim.Actor {
 // begin begins the loops of all clients, and has ended called at the end of each round.
 func (s *simulation) begin(ended func(client int)) {
 	for i, load := range s.loads {
-		answers, write := 0, model.Request{Payload: setCommand(uint64(i+1), 0, 0)}
+		write := model.Request{Payload: setCommand(uint64(i+1), 0, 0)}
 		load.Room, load.Make = 1, func() (model.Request, error) { return write, nil }
+		answers := 0
 		load.Answered = func(time.Duration, int) {
 			answers++
 			if answers%s.steps() == 0 {

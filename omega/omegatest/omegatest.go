@@ -103,7 +103,8 @@ func storm(f Factory, a conformance.Assumptions, seed uint64, trace *sim.Trace) 
 		c.unsettle(s, a)
 	}
 	c.healed()
-	if c.settle(); c.Fault != nil && c.Fault.Property == Leadership && len(c.incorrect) > 0 {
+	c.settle()
+	if c.Fault != nil && c.Fault.Property == Leadership && len(c.incorrect) > 0 {
 		c.Fault.Detail += "; some restart for ever, as the paper's model allows (Assumptions.Unstable)"
 	}
 	return c.Failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
