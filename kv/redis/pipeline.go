@@ -31,6 +31,7 @@ type batch struct {
 	// These are sums over the calls. An EXEC counts as the commands of its transaction.
 	commands, arguments, weight int
 	copied                      int  // See copyBytes.
+	repeated                    int  // The part of size that is for keys which were in uses already.
 	lifetimes                   int  // How many the calls have begun.
 	wide                        bool // A call may make a value of any length.
 
@@ -119,6 +120,9 @@ func (b *batch) add(next *call) {
 		copying, wide := one.copying()
 		b.wide = b.wide || wide
 		b.settles = b.settles || len(one.keys) == 0 || one.command.name == "watch"
+		if _, held := b.uses[one.key]; held && one.single {
+			b.repeated += one.size
+		}
 		switch {
 		case !one.single:
 		case copying, b.uses[one.key] > 0:

@@ -85,7 +85,8 @@ func (b *batch) hasRoomInRun(next *call) bool {
 	if weight < runFrom {
 		most = min(most, lightRun*l.Pipeline)
 	}
-	if b.size >= max(next.runSize, firstRun) || next.refusals > 0 && b.commands >= l.Pipeline {
+	planned := max(next.runSize, firstRun) // In a short batch, commands on other keys do not count.
+	if b.repeated >= planned || b.commands >= l.Pipeline && (b.size >= planned || next.refusals > 0) {
 		return false
 	}
 	return b.arguments+next.arguments() <= most && weight+b.size+next.size <= l.runBytes()

@@ -24,6 +24,7 @@ type tally struct {
 	lost   bool // Changes take effect, but time out.
 	rival  bool // A function that adds more than 20 KB loses each conflict, until there are 100 losses.
 	losses int
+	trips  int           // How often BeginAll was called.
 	link   time.Duration // How long each byte takes that a change adds.
 }
 
@@ -81,6 +82,7 @@ type talliedAll struct {
 }
 
 func (e talliedAll) BeginAll(ctx context.Context, steps []kv.Step) (end func() ([]kv.Outcome, error)) {
+	e.trips++
 	outcomes := make([]kv.Outcome, len(steps))
 	for i, step := range steps {
 		if f := step.Change; f != nil {
@@ -159,6 +161,17 @@ func TestARunIsAsLongAsTheLinkAllows(t *testing.T) {
 		answers := s.askAll(rounds(n, "HSET h # "+strings.Repeat("v", 1000)))
 		assert.Equal(t, n, strings.Count(answers, ":1\r\n"))
 		assert.Less(t, work.bytes, 8*s.config.Expiry.Bytes("h"), "short runs would copy it 20 times")
+	})
+}
+
+// Each batch costs a round trip. Long values of other keys need no second one because they stand beside a run.
+func TestARunDoesNotSplitAShortPipelineOfManyKeys(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, work := talliedServer(t, true, Limits{})
+		const n = 60
+		answers := s.askAll(rounds(n, "SET page# "+strings.Repeat("v", 20_000)+";ZADD pages # page#"))
+		assert.Equal(t, strings.Repeat("+OK\r\n:1\r\n", n), answers)
+		assert.Equal(t, 1, work.trips)
 	})
 }
 
