@@ -2,11 +2,9 @@ package brokensurvey
 
 import (
 	"paxon/conformance"
-	"paxon/internal/killboard/flawed"
 	"paxon/machine/survey"
 	"paxon/machine/survey/surveytest"
 	"paxon/process"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob"
@@ -66,16 +64,6 @@ func part(name, broken, source, sound string, change func(v *seasons.Variant)) P
 	flaw := conformance.Flaw{Name: name, Broken: broken, Source: source}
 	flaw.Properties = []string{surveytest.Latest}
 	return Part{flaw, sound, v}
-}
-
-// onHost changes the host that the part with the messages M gets.
-func onHost[M any](v *seasons.Variant, change func(h *seasons.Host)) {
-	*v = flawed.OnPart(*v, func(
-		h seasons.Host, net retransmit.Net[M], sound flawed.NewPart[M],
-	) seasons.Receiver[M] {
-		change(&h)
-		return sound(h, net)
-	})
 }
 
 // beforeBroadcast runs before the last constructor, which connects the reads with the other parts.

@@ -119,11 +119,11 @@ func (n *numbering) renumber(m survey.Message) survey.Message {
 }
 
 func numbersRestart(v *seasons.Variant) {
-	onHost[survey.Message](v, func(h *seasons.Host) { h.Incarnation = 1 })
+	*v = flawed.OnOwn(*v, func(h *seasons.Host, _ *links) { h.Incarnation = 1 })
 }
 
 func neverAgain(v *seasons.Variant) {
-	onHost[survey.Message](v, func(h *seasons.Host) { h.Options.Omega.Interval = time.Hour })
+	*v = flawed.OnOwn(*v, func(h *seasons.Host, _ *links) { h.Options.Omega.Interval = time.Hour })
 }
 
 func joined(v *seasons.Variant) {

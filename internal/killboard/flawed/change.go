@@ -96,8 +96,8 @@ func OnPart[M any](
 	return v
 }
 
-// onOwn changes the capabilities of the part whose messages are of type M.
-func onOwn[M any](v seasons.Variant, change func(h *seasons.Host, net *retransmit.Net[M])) seasons.Variant {
+// OnOwn changes the capabilities of the part whose messages are of type M.
+func OnOwn[M any](v seasons.Variant, change func(h *seasons.Host, net *retransmit.Net[M])) seasons.Variant {
 	return OnPart(v, func(h seasons.Host, net retransmit.Net[M], sound NewPart[M]) seasons.Receiver[M] {
 		change(&h, &net)
 		return sound(h, net)

@@ -18,7 +18,7 @@ import (
 func ofMencius() []Composition {
 	sound := compose(mencius.Season())
 	onHost := func(change func(h *seasons.Host)) seasons.Variant {
-		return onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[mencius.Message]) { change(h) })
+		return OnOwn(sound, func(h *seasons.Host, _ *retransmit.Net[mencius.Message]) { change(h) })
 	}
 	all := []Composition{{
 		Flaw: flaw("mencius-usurps", "the leader proposes its messages in the instance of another owner",

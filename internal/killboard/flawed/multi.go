@@ -30,7 +30,7 @@ func ofReadAll() []Composition {
 		Variant: promiseMoves(), Sound: "multi", Script: threeLeaders,
 	}, {
 		Flaw:    flaw("multi-promise-lost", "an acceptor forgets READALL in a crash", "trap Q29", safety()),
-		Variant: onOwn(compose(multi.Season()), func(h *seasons.Host, _ *suffixNet) { h.Store = nil }),
+		Variant: OnOwn(compose(multi.Season()), func(h *seasons.Host, _ *suffixNet) { h.Store = nil }),
 		Sound:   "multi", Seeds: 600,
 	}, {
 		Flaw: flaw("multi-uncounted", "a retry has a lower round than the write without a read", "trap Q29",
@@ -62,7 +62,7 @@ func promiseMoves() seasons.Variant {
 			return promised(l)
 		}
 	})
-	return onOwn(multi.Season().Apply(v), func(h *seasons.Host, net *suffixNet) {
+	return OnOwn(multi.Season().Apply(v), func(h *seasons.Host, net *suffixNet) {
 		last := seasons.Meet[lastPromise](*h)
 		last.suffixNet, *net = *net, last
 	})

@@ -35,7 +35,7 @@ func ofRaft() []Composition {
 	}, {
 		Flaw: flaw("raft-forgets-vote", "a restart forgets the vote of the current term", "Raft, Fig. 2",
 			[]string{raft.ElectionSafety}),
-		Variant: onOwn(compose(raft.Season()), func(h *seasons.Host, _ *retransmit.Net[raft.Message]) {
+		Variant: OnOwn(compose(raft.Season()), func(h *seasons.Host, _ *retransmit.Net[raft.Message]) {
 			h.Store = altered{h.Store, func(r process.Record) process.Record {
 				state, _ := r.(raft.State)
 				state.Voted = 0

@@ -34,14 +34,14 @@ func ofVertical() []Composition {
 	}, {
 		Flaw: flaw("vertical-unforced", "a member answers SYNC before its history is fsynced", "trap E3",
 			safety()),
-		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Sync]) {
+		Variant: OnOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Sync]) {
 			h.History = unforcedHistory{h.History}
 		}),
 		Processes: 2, Seeds: 2000,
 	}, {
 		Flaw: flaw("vertical-master-forgets", "a copy of the master forgets the lineage in a crash",
 			"trap E4", lineage),
-		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Master]) {
+		Variant: OnOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Master]) {
 			h.Store = altered{h.Store, func(process.Record) process.Record { return vertical.MasterCopy{} }}
 		}),
 		Seeds: 300,
@@ -74,7 +74,7 @@ func ofVertical() []Composition {
 
 // sending changes the messages of type M as they leave.
 func sending[M any](v seasons.Variant, change func(m M) M) seasons.Variant {
-	return onOwn(v, func(_ *seasons.Host, net *retransmit.Net[M]) { *net = rewritten[M]{*net, change} })
+	return OnOwn(v, func(_ *seasons.Host, net *retransmit.Net[M]) { *net = rewritten[M]{*net, change} })
 }
 
 type rewritten[M any] struct {
