@@ -164,7 +164,7 @@ func TestARunIsAsLongAsTheLinkAllows(t *testing.T) {
 	})
 }
 
-// Each batch costs a round trip. Long values of other keys need no second one because they stand beside a run.
+// Each batch costs a round trip. Without the ZADDs, the SETs would be one batch too.
 func TestARunDoesNotSplitAShortPipelineOfManyKeys(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s, work := talliedServer(t, true, Limits{})
