@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -23,19 +24,25 @@ const (
 	AwaitedDecisions = 16
 )
 
-// Delays decides which messages of one process may wait for the next one to the same peer.
+// Delays decides which messages of one process may wait for the next one, and which peer is written to first.
 type Delays struct {
+	// Lags says by how many instances each peer's last answer to a WRITE was behind the decisions. A host
+	// writes to the peers in this order, so that the copies for a quorum do not queue behind the others.
+	Lags    map[process.ID]int
+	decided register.Instance // The highest instance whose decision this process has sent.
 	// awaited counts, for each process that has forwarded messages, the decisions that it may still wait for.
 	awaited map[process.ID]int
 }
 
 // NewDelays returns those of a process that has heard and sent nothing.
-func NewDelays() *Delays { return &Delays{awaited: map[process.ID]int{}} }
+func NewDelays() *Delays { return &Delays{Lags: map[process.ID]int{}, awaited: map[process.ID]int{}} }
 
-// Heard notes whether the sender of a message waits for decisions. A message of a layer above, such as that
-// of a read, says so by a method.
+// Heard notes the lag of a message's sender, and whether it waits for decisions. A message of a layer above,
+// such as that of a read, says so by a method.
 func (d *Delays) Heard(from process.ID, m process.Message) {
-	switch m.(type) {
+	switch m := m.(type) {
+	case register.AckWrite:
+		d.Lags[from] = int(d.decided - m.Instance)
 	case tob.Forward, interface{ AwaitsDecisions() }:
 		d.awaited[from] = AwaitedDecisions
 	}
@@ -44,9 +51,11 @@ func (d *Delays) Heard(from process.ID, m process.Message) {
 // Sent notes a message to a peer, and reports whether it is delayed. Only a DECISION is, so that it can leave
 // with the next WRITE (§6.4), and only if the peer does not wait for it.
 func (d *Delays) Sent(to process.ID, m process.Message) (delayed bool) {
-	if _, is := m.(tob.Decision); !is {
+	decision, is := m.(tob.Decision)
+	if !is {
 		return false
 	}
+	d.decided = max(d.decided, decision.Instance)
 	if d.awaited[to] > 0 {
 		d.awaited[to]--
 		return false

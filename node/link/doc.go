@@ -75,7 +75,7 @@ package link
 //
 //	Send          at the next Flush, which the host calls at the end of each iteration of its event
 //	              loop: one write for each peer. At once if 128 KiB are queued, so that the peer reads
-//	              them while the next packets are made.
+//	              them while the next packets are made. FlushInOrder also says which peer comes first.
 //	SendDelayed   with the next packet to the peer, or after Config.MaxDelay (500 µs). It saves a write
 //	              for a packet that no process waits for.
 //

@@ -14,10 +14,8 @@ import (
 )
 
 const (
-	// frameHeader is the length that precedes a packet, in bytes.
-	frameHeader = sending.FrameHeader
 	// minFrame is the least number of bytes of a frame: that of an empty packet.
-	minFrame = frameHeader + 7
+	minFrame = sending.FrameHeader + 7
 	// readBuffer is the size of a reader's buffer until a frame needs a larger one.
 	readBuffer = 64 << 10
 	// readAtLeast is the least room that a buffer must have at its end for another frame to be read there.
@@ -98,25 +96,25 @@ func (r *frameReader) next() (batch []retransmit.Packet, size int, err error) {
 // frame decodes the first frame that was read, if it is complete.
 func (r *frameReader) frame() (found bool, err error) {
 	b := r.buf[r.start:r.end]
-	if len(b) < frameHeader {
+	if len(b) < sending.FrameHeader {
 		return false, nil
 	}
 	size := binary.BigEndian.Uint32(b)
-	if size < minFrame-frameHeader || uint64(size) > uint64(r.maxFrame-frameHeader) {
+	if size < minFrame-sending.FrameHeader || uint64(size) > uint64(r.maxFrame-sending.FrameHeader) {
 		return false, &FrameError{
 			Came:     fmt.Sprintf("a frame of %d bytes", size),
-			Expected: fmt.Sprintf("%d to %d", minFrame-frameHeader, r.maxFrame-frameHeader),
+			Expected: fmt.Sprintf("%d to %d", minFrame-sending.FrameHeader, r.maxFrame-sending.FrameHeader),
 		}
 	}
-	if uint64(len(b)) < frameHeader+uint64(size) {
+	if uint64(len(b)) < sending.FrameHeader+uint64(size) {
 		return false, nil
 	}
-	whole := frameHeader + int(size)
+	whole := sending.FrameHeader + int(size)
 	share := shareBytes
 	if r.byzantine && 2*whole < len(r.buf) { // A short value would keep the whole buffer.
 		share = math.MaxInt
 	}
-	p, shared, err := r.codec.DecodePacket(b[frameHeader:whole:whole], share)
+	p, shared, err := r.codec.DecodePacket(b[sending.FrameHeader:whole:whole], share)
 	if err != nil {
 		if bad, ok := errors.AsType[*wire.DecodeError](err); ok && bad.Later {
 			r.start += whole
@@ -137,8 +135,8 @@ func (r *frameReader) frame() (found bool, err error) {
 func (r *frameReader) fill() error {
 	left := r.end - r.start
 	needs := left + 1
-	if left >= frameHeader {
-		needs = frameHeader + int(binary.BigEndian.Uint32(r.buf[r.start:]))
+	if left >= sending.FrameHeader {
+		needs = sending.FrameHeader + int(binary.BigEndian.Uint32(r.buf[r.start:]))
 	}
 	switch {
 	case left == 0 && len(r.buf) > readBuffer:

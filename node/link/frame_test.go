@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sending"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/wire"
@@ -107,7 +108,7 @@ func TestFramesRefuse(t *testing.T) {
 		"half a frame":   good[:len(good)-1],
 		"length 0":       {0, 0, 0, 0},
 		"length too low": {0, 0, 0, 6, 1, 2, 3, 4, 5, 6},
-		"one too large":  binary.BigEndian.AppendUint32(nil, maxFrame-frameHeader+1),
+		"one too large":  binary.BigEndian.AppendUint32(nil, maxFrame-sending.FrameHeader+1),
 		"length of 4 GB": {0xff, 0xff, 0xff, 0xff},
 		"not a packet":   {0, 0, 0, 7, 1, 2, 3, 4, 5, 6, 7},
 	}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sending"
 )
 
 // pipes is a Network of one address, without the operating system.
@@ -66,13 +68,13 @@ func TestLinksOnAnotherNetwork(t *testing.T) {
 		}
 	}
 	_, p1, p2 := pair(t, on(fromTo{n1, n2}), on(fromTo{n2, n1}))
-	for i, size := range []int{1, flushBytes, 3 * writeAtOnce, 1} {
+	for i, size := range []int{1, sending.FlushBytes, 3 * writeAtOnce, 1} {
 		p1.Send(2, packet(uint64(i), size))
 		p2.Send(1, packet(uint64(i), size))
 		p1.Flush()
 		p2.Flush()
 	}
-	for i, size := range []int{1, flushBytes, 3 * writeAtOnce, 1} {
+	for i, size := range []int{1, sending.FlushBytes, 3 * writeAtOnce, 1} {
 		require.Equal(t, received{1, packet(uint64(i), size)}, await(t, p2.received, anything))
 		require.Equal(t, received{2, packet(uint64(i), size)}, await(t, p1.received, anything))
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
+	"paxon/internal/sending"
 	"paxon/retransmit"
 	"paxon/wire"
 )
@@ -42,7 +43,7 @@ func (q *queue) add(
 	case size > room:
 		return true, nil
 	}
-	binary.BigEndian.PutUint32(b[begin:], uint32(size-frameHeader))
+	binary.BigEndian.PutUint32(b[begin:], uint32(size-sending.FrameHeader))
 	q.own, q.apart = b, apart
 	q.packets++
 	q.size += size

@@ -17,9 +17,6 @@ import (
 // writeAtOnce is the most bytes that one call of the writer goroutine writes.
 const writeAtOnce = 1 << 20
 
-// flushBytes is how many queued bytes go out without a Flush.
-const flushBytes = sending.FlushBytes
-
 // encryptInline is the most bytes that the event loop encrypts for one write, which takes some 20 µs. The
 // writer goroutine encrypts more, encryptAtOnce at a time.
 const (
@@ -47,7 +44,7 @@ func (p *outgoing) send(packet retransmit.Packet) error {
 	if full {
 		p.counters.dropped.Add(1)
 	}
-	if p.queued.size >= flushBytes {
+	if p.queued.size >= sending.FlushBytes {
 		p.writeQueued()
 	}
 	return err

@@ -149,7 +149,7 @@ func (l *Loop) flush() {
 			break
 		}
 	}
-	l.Network.Links.Flush()
+	l.Network.Links.FlushInOrder(l.Network.delays.Lags)
 }
 
 // idle says that the loop has nothing else to do during an fsync: no mail waits, and this program has

@@ -14,7 +14,7 @@ import (
 type Sender interface {
 	Send(to process.ID, p retransmit.Packet)
 	SendDelayed(to process.ID, p retransmit.Packet)
-	Flush()
+	FlushInOrder(rank map[process.ID]int)
 }
 
 // Network implements process.Net over the links. A packet from a process to itself does not use them, and
@@ -44,7 +44,7 @@ func (n *Network) Add(p process.ID) {
 	}
 }
 
-// Heard notes whether the sender of a packet waits for decisions.
+// Heard notes the lag of a packet's sender, and whether it waits for decisions.
 func (n *Network) Heard(from process.ID, p retransmit.Packet) { n.delays.Heard(from, p.Body) }
 
 // Self implements process.Net.

@@ -15,7 +15,7 @@ import (
 // sent records packets.
 type sent struct {
 	packets, delayed []arrival
-	flushes          int
+	rank             map[process.ID]int // Of the last flush.
 }
 
 func (s *sent) Send(to process.ID, p retransmit.Packet) {
@@ -25,7 +25,8 @@ func (s *sent) Send(to process.ID, p retransmit.Packet) {
 func (s *sent) SendDelayed(to process.ID, p retransmit.Packet) {
 	s.delayed = append(s.delayed, arrival{to, p})
 }
-func (s *sent) Flush() { s.flushes++ }
+
+func (s *sent) FlushInOrder(rank map[process.ID]int) { s.rank = rank }
 
 func TestADecisionIsDelayed(t *testing.T) {
 	links := &sent{}
@@ -54,6 +55,22 @@ func TestRequestsToALateFollowerAreNotDelayed(t *testing.T) {
 	n.Send(3, retransmit.Packet{Body: register.Read{Instance: 2}})
 	n.Send(3, retransmit.Packet{Body: register.Write{Instance: 2}})
 	require.Len(t, links.packets, 2)
+}
+
+func TestTheFollowerThatAnsweredInTimeIsWrittenToFirst(t *testing.T) {
+	links := &sent{}
+	n := NewNetwork(1, []process.ID{1, 2, 3}, links)
+	l := &Loop{Network: n, gate: gate{closed: true}} // So it needs no parts.
+	for i, prompt := range []process.ID{3, 2, 3} {
+		instance := register.Instance(i + 1)
+		late := 5 - prompt
+		answer := retransmit.Packet{Body: register.AckWrite{Instance: instance}}
+		n.Heard(prompt, answer)
+		n.Send(2, retransmit.Packet{Body: tob.Decision{Instance: instance}})
+		n.Heard(late, answer)
+		l.flush()
+		require.Less(t, links.rank[prompt], links.rank[late])
+	}
 }
 
 func TestPacketsToItselfArriveAfterwards(t *testing.T) {
