@@ -161,11 +161,8 @@ func (c *Cluster) elect(ctx context.Context, steady time.Duration) error {
 
 // agreed is the leader of all processes, 0 if they do not agree.
 func (c *Cluster) agreed() process.ID {
-	leader, _ := c.machines[0].parts.Leader()
-	differs := func(m *machine) bool {
-		p, has := m.parts.Leader()
-		return !has || p != leader
-	}
+	leader := c.LeaderOf(1)
+	differs := func(m *machine) bool { return c.LeaderOf(m.id) != leader }
 	if slices.ContainsFunc(c.machines, differs) {
 		return 0
 	}

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"time"
 
 	"paxon/internal/sending"
@@ -11,18 +12,17 @@ import (
 // stream is one direction of a connection. It counts bytes from its beginning, and a packet is through a
 // stage once the count of that stage has reached its end.
 type stream struct {
-	from, to  *machine
-	delay     time.Duration
-	packets   []framed // Sent, and not read yet.
-	unflushed bool     // The machine will flush it in this iteration.
+	from, to *machine
+	delay    time.Duration
+	packets  []framed // Sent, and not read yet.
 
 	queued   int // By the sender.
 	flushed  int // Of these, the sender has begun to write so many,
 	written  int // and has written so many.
+	booked   int // Have their turns on the links.
 	passed   int // Through both links.
 	arrived  int
 	read     int
-	moving   bool          // A piece is on the links.
 	nextTell time.Duration // From then on, the receiver hears again of the packet that is incomplete.
 }
 
@@ -65,8 +65,8 @@ func (m *machine) Send(to process.ID, p retransmit.Packet) {
 		s.flush()
 	}
 	switch delayed := m.delays.Sent(to, p.Body); {
-	case !delayed && !s.unflushed:
-		s.unflushed, m.unflushed = true, append(m.unflushed, s)
+	case !delayed && !slices.Contains(m.unflushed, s):
+		m.unflushed = append(m.unflushed, s)
 	case delayed && m.stopDelay == nil:
 		m.stopDelay = m.After(m.spent+sending.MaxDelay, m.flushDelayed)
 	}
@@ -117,9 +117,8 @@ func (s *stream) flush() {
 	end := s.queued
 	s.flushed = end
 	m.world.At(m.spent, func() {
-		if s.written = end; !s.moving {
-			s.move()
-		}
+		s.written = end
+		s.move()
 	})
 }
 
@@ -129,23 +128,30 @@ func (s *stream) wrap(bytes, piece, header int) {
 	s.packets[len(s.packets)-1].end = s.queued
 }
 
-// move gives the next piece a turn on both links.
+// move gives the next piece a turn on both links, or all pieces of a short write.
 func (s *stream) move() {
-	m, piece := s.from, s.written-s.passed
+	const shortWrite = 15000 // The first window of TCP, which enters the queue of a link all at once.
+	m, left := s.from, s.written-s.passed
 	rate := m.cluster.config.Bandwidth
 	if rate == 0 {
-		s.pass(piece)
+		s.pass(left)
 		return
 	}
-	if s.moving = piece > 0; !s.moving {
+	if s.booked > s.passed {
 		return
 	}
-	piece = min(piece, rate.Piece())
-	now, takes := m.Now(), rate.Time(piece)
-	m.world.At(max(m.uplink.book(now, takes), s.to.downlink.book(now, takes))-now, func() {
-		s.pass(piece)
-		s.move()
-	})
+	if left > shortWrite || m.cluster.config.Plain != nil {
+		left = min(left, rate.Piece())
+	}
+	s.booked += left
+	for ; left > 0; left -= rate.Piece() {
+		piece := min(left, rate.Piece())
+		now, takes := m.Now(), rate.Time(piece)
+		m.world.At(max(m.uplink.book(now, takes), s.to.downlink.book(now, takes))-now, func() {
+			s.pass(piece)
+			s.move()
+		})
+	}
 }
 
 // pass lets bytes that are through the links travel to the receiver.

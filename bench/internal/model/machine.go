@@ -52,7 +52,10 @@ type machine struct {
 	store    store
 	unpruned int // Bytes that were delivered since the history was pruned.
 	row      row
-	launching
+
+	// For Plain.Launch.
+	begun   register.Instance // The highest instance that the process has begun.
+	waiting int               // Messages that it has taken or was forwarded, less all that it has delivered.
 }
 
 func newMachine(c *Cluster, id process.ID) *machine {
@@ -216,8 +219,9 @@ func (m *machine) launch() {
 		}
 		m.own = m.own[:0]
 	}
+	lags := m.delays.Lags
+	slices.SortStableFunc(m.unflushed, func(a, b *stream) int { return lags[a.to.id] - lags[b.to.id] })
 	for _, s := range m.unflushed {
-		s.unflushed = false
 		s.flush()
 	}
 	m.unflushed = m.unflushed[:0]

@@ -115,3 +115,22 @@ func TestADecisionIsDelayed(t *testing.T) {
 	assert.Equal(t, s.queued, s.flushed)
 	assert.Nil(t, m.stopDelay, "nothing waits, so no timer runs")
 }
+
+// On a slow link, a decision waits for the copy of the near follower alone, whichever number that one has.
+// Real processes behind a queue of the kernel take 12 ms here.
+func TestTheQuorumGetsItsCopyFirst(t *testing.T) {
+	const size, near, far = 4096, 10 * time.Millisecond, 40 * time.Millisecond
+	for _, trips := range [][]time.Duration{{0, near, far}, {0, far, near}} {
+		config := configOf(t, "fall+spring")
+		config.Processes, config.Bandwidth, config.Fsync = 3, 20e6, false
+		config.RoundTrip = func(a, b int) time.Duration { return max(trips[a], trips[b]) }
+		c, err := Start(t.Context(), config, 200*time.Millisecond)
+		require.NoError(t, err)
+		require.EqualValues(t, 1, c.Leader())
+		var last time.Duration
+		c.Offer(1, Load{Size: size, Room: 1, Answered: func(latency time.Duration, _ int) { last = latency }})
+		require.NoError(t, c.Pass(t.Context(), time.Second)) // The first window of instances also has READs.
+		oneCopy := config.Bandwidth.Time(size)
+		assert.InDelta(t, near+oneCopy, last, float64(oneCopy/3), "round trips %v", trips)
+	}
+}

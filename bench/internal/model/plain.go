@@ -20,12 +20,6 @@ type Plain struct {
 	Frame, FrameHeader int
 }
 
-// launching has what Plain.Launch needs.
-type launching struct {
-	begun   register.Instance // The highest instance that the process has begun.
-	waiting int               // Messages that it has taken or was forwarded, less all that it has delivered.
-}
-
 // sendPlainly is Send on a Plain host.
 func (m *machine) sendPlainly(plain *Plain, to process.ID, p retransmit.Packet) {
 	var l register.Instance
