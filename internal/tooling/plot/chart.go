@@ -44,24 +44,7 @@ func (p Picture) chart(width vg.Length, plan barPlan) (*plot.Plot, []entry, erro
 		}
 		p.X.widen(&c.X, false)
 	}
-	// The ranges come from the data, and then levels span them.
-	for _, l := range p.Levels {
-		values.Min, values.Max = min(values.Min, l.Y), max(values.Max, l.Y)
-	}
 	p.Y.widen(values, true)
-	for _, l := range p.Levels {
-		ends := plotter.XYs{{X: c.X.Min, Y: l.Y}, {X: c.X.Max, Y: l.Y}}
-		if plan.lying {
-			ends = plotter.XYs{{X: l.Y, Y: c.Y.Min}, {X: l.Y, Y: c.Y.Max}}
-		}
-		line, err := plotter.NewLine(ends)
-		if err != nil {
-			return nil, nil, err
-		}
-		line.LineStyle = dotted()
-		c.Add(line)
-		entries = append(entries, entry{l.Name, []plot.Thumbnailer{line}})
-	}
 	return c, entries, nil
 }
 
@@ -85,10 +68,6 @@ func (a Axis) widen(to *plot.Axis, values bool) {
 		to.Min, to.Max = 1, 1
 	}
 	if a.Log {
-		if a.Min > 0 {
-			to.Min = min(to.Min, a.Min)
-		}
-		to.Max = max(to.Max, a.Max)
 		if span := to.Max / to.Min; values && span < 10 {
 			// Small differences look small.
 			to.Min, to.Max = to.Min/math.Sqrt(10/span), to.Max*math.Sqrt(10/span)
@@ -100,11 +79,8 @@ func (a Axis) widen(to *plot.Axis, values bool) {
 		to.Min, to.Max = to.Min/room, to.Max*room
 		return
 	}
-	if a.Min != 0 || !a.Free {
-		to.Min = min(to.Min, a.Min)
-	}
-	if a.Max != 0 {
-		to.Max = max(to.Max, a.Max)
+	if !a.Free {
+		to.Min = min(to.Min, 0)
 	}
 	room := (to.Max - to.Min) * 0.04
 	if room == 0 {

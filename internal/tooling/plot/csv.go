@@ -13,8 +13,8 @@ import (
 
 // CSV writes the values of the picture. The columns are the series, the value or the group along X, the
 // value along Y, and the lowest and the highest one. The header has the labels of the axes. Low and high
-// are empty for a value without spread. Levels have no X, and marks no Y. A name that a spreadsheet would
-// take for a formula gets an apostrophe before it.
+// are empty for a value without spread. Marks have no Y. A name that a spreadsheet would take for a formula
+// gets an apostrophe before it.
 func (p Picture) CSV(to io.Writer) error {
 	if err := p.Check(); err != nil {
 		return err
@@ -42,9 +42,6 @@ func (p Picture) CSV(to io.Writer) error {
 				add(b.Name, text.Inert(p.Groups[i]), v.Y, v.Low, v.High)
 			}
 		}
-	}
-	for _, l := range p.Levels {
-		add(l.Name, "", l.Y, 0, 0)
 	}
 	for _, m := range p.Marks {
 		rows = append(rows, []string{text.Inert(m.Name), number(m.X), "", "", ""})

@@ -34,7 +34,7 @@
 //
 // Picture.Marks are events on the way, such as plot.Mark{Name: "p1 killed", X: 2.5}.
 //
-// Groups of bars, with a line at a ratio of interest:
+// Groups of bars:
 //
 //	p := plot.Picture{
 //		Title:  "Messages/s, ours over each peer's",
@@ -44,7 +44,6 @@
 //			{Name: "etcd/raft", Values: []plot.Value{{Y: 1.3, Low: 1.2, High: 1.4}, {Y: 2.1}}},
 //			{Name: "dragonboat", Values: []plot.Value{{Y: 3.3}, {Y: 3.9}}},
 //		},
-//		Levels: []plot.Level{{Name: "1.75", Y: 1.75}},
 //	}
 //
 // Bars stand above the names of their groups, or lie beside them if the names are too long.

@@ -69,7 +69,7 @@ func drawFlags(all []flag, x func(float64) vg.Length, data draw.Canvas, style te
 	}
 }
 
-// dotted is the line of marks and levels.
+// dotted is the line of marks.
 func dotted() draw.LineStyle {
 	return draw.LineStyle{Color: grey(60), Width: 1.2, Dashes: []vg.Length{1.5, 2.5}}
 }

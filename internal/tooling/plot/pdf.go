@@ -14,9 +14,7 @@ import (
 	"gonum.org/v1/plot/vg/vgpdf"
 )
 
-// PDF writes the picture with its fonts, as large as SVG does.
-func (p Picture) PDF(to io.Writer) error { return Style{}.write(p, page.pdf, to) }
-
+// pdf writes the page with its fonts, as large as svg does.
 func (p page) pdf(to io.Writer) error {
 	undated()
 	canvas := pdfCanvas{vgpdf.New(p.width, p.height)}

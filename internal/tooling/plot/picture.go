@@ -14,18 +14,15 @@ type Picture struct {
 	Lines      []Line
 	Groups     []string // The names of the groups of bars, along X; empty with Lines.
 	Bars       []Bars   // Each with one value for every group.
-	Levels     []Level
-	Marks      []Mark // With Lines only.
+	Marks      []Mark   // With Lines only.
 }
 
 // Axis says how values are placed.
 type Axis struct {
 	Label string // With the unit.
 	Log   bool
-	// Min and Max widen the range of the data; 0 adds nothing. A linear axis includes 0 unless Free is set.
-	Min, Max float64
-	Free     bool
-	Ticks    []float64 // Where to put labels; by default at round numbers.
+	Free  bool      // A linear axis includes 0 unless this is set.
+	Ticks []float64 // Where to put labels; by default at round numbers.
 }
 
 // Line is a series of points that are joined.
@@ -56,12 +53,6 @@ type Value struct{ Y, Low, High float64 }
 
 // At returns the value as a point of a line.
 func (v Value) At(x float64) Point { return Point{x, v.Y, v.Low, v.High} }
-
-// Level is a dotted line across the chart.
-type Level struct {
-	Name string // For the legend.
-	Y    float64
-}
 
 // Mark is a dotted line from top to bottom, at an event for example. Its name stands above the chart.
 type Mark struct {
@@ -107,11 +98,6 @@ func (p Picture) Check() error {
 			if bad, ok := p.Y.takesSpread(v.Y, v.Low, v.High); v != (Value{}) && !ok {
 				return p.wrong("height of "+b.Name, bad, p.Y.expected())
 			}
-		}
-	}
-	for _, l := range p.Levels {
-		if !p.Y.takes(l.Y) {
-			return p.wrong("level "+l.Name, l.Y, p.Y.expected())
 		}
 	}
 	for _, m := range p.Marks {

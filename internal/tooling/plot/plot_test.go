@@ -27,7 +27,6 @@ func lines() plot.Picture {
 			}},
 			{Name: "paxos", Dashed: true, Points: []plot.Point{plot.At(1, 2e3), plot.At(64, 7e4)}},
 		},
-		Levels: []plot.Level{{Name: "what the disk allows", Y: 5e5}},
 	}
 }
 
@@ -40,29 +39,31 @@ func groups() plot.Picture {
 			{Name: "etcd/raft", Values: []plot.Value{{Y: 1.3, Low: 1.2, High: 1.4}, {Y: 2.1}}},
 			{Name: "dragonboat", Values: []plot.Value{{Y: 3.3}, {}}},
 		},
-		Levels: []plot.Level{{Name: "1.75", Y: 1.75}},
 	}
+}
+
+// saved returns the files that Save writes of a picture, by their endings.
+func saved(t *testing.T, p plot.Picture) map[string]string {
+	t.Helper()
+	dir := t.TempDir()
+	require.NoError(t, plot.Style{}.Save(dir, "picture", p))
+	files := map[string]string{}
+	for _, ending := range []string{".svg", ".png", ".pdf"} {
+		data, err := os.ReadFile(filepath.Join(dir, "picture"+ending))
+		require.NoError(t, err)
+		files[ending] = string(data)
+	}
+	return files
 }
 
 func svg(t *testing.T, p plot.Picture) string {
 	t.Helper()
-	var out bytes.Buffer
-	require.NoError(t, p.SVG(&out))
-	return out.String()
+	return saved(t, p)[".svg"]
 }
 
 func TestL1Determinism(t *testing.T) {
 	for _, picture := range []func() plot.Picture{lines, groups} {
-		require.Equal(t, svg(t, picture()), svg(t, picture()))
-		var one, other bytes.Buffer
-		require.NoError(t, picture().PNG(&one))
-		require.NoError(t, picture().PNG(&other))
-		require.Equal(t, one.Bytes(), other.Bytes())
-		one.Reset()
-		other.Reset()
-		require.NoError(t, picture().PDF(&one))
-		require.NoError(t, picture().PDF(&other))
-		require.Equal(t, one.Bytes(), other.Bytes())
+		require.Equal(t, saved(t, picture()), saved(t, picture()))
 	}
 }
 
@@ -76,13 +77,13 @@ func TestL2Spread(t *testing.T) {
 }
 
 func TestL3NamesAreInThePicture(t *testing.T) {
-	for _, name := range []string{
-		"fall+spring", "paxos", "what the disk allows", "messages/s", "8192", "Throughput by", "128 B",
-	} {
-		require.Contains(t, svg(t, lines()), name)
+	drawn := svg(t, lines())
+	for _, name := range []string{"fall+spring", "paxos", "messages/s", "8192", "Throughput by", "128 B"} {
+		require.Contains(t, drawn, name)
 	}
-	for _, name := range []string{"etcd/raft", "dragonboat", "1.75", "ratio", "C = 64"} {
-		require.Contains(t, svg(t, groups()), name)
+	drawn = svg(t, groups())
+	for _, name := range []string{"etcd/raft", "dragonboat", "ratio", "C = 64"} {
+		require.Contains(t, drawn, name)
 	}
 }
 
@@ -114,13 +115,12 @@ func TestL4SaveLeavesNothingOfAPictureThatCannotBeDrawn(t *testing.T) {
 
 func TestCheckSaysWhatCannotBeDrawn(t *testing.T) {
 	for what, change := range map[string]func(*plot.Picture){
-		"data":                       func(p *plot.Picture) { p.Lines = nil },
-		"x of fall+spring":           func(p *plot.Picture) { p.Lines[0].Points[0].X = 0 },
-		"y of fall+spring":           func(p *plot.Picture) { p.Lines[0].Points[0].High = 1 },
-		"points of paxos":            func(p *plot.Picture) { p.Lines[1].Points = nil },
-		"tone of paxos":              func(p *plot.Picture) { p.Lines[1].Tone = 17 },
-		"level what the disk allows": func(p *plot.Picture) { p.Levels[0].Y = math.Inf(1) },
-		"mark p1 killed":             func(p *plot.Picture) { p.Marks = []plot.Mark{{Name: "p1 killed"}} },
+		"data":             func(p *plot.Picture) { p.Lines = nil },
+		"x of fall+spring": func(p *plot.Picture) { p.Lines[0].Points[0].X = 0 },
+		"y of fall+spring": func(p *plot.Picture) { p.Lines[0].Points[0].High = 1 },
+		"points of paxos":  func(p *plot.Picture) { p.Lines[1].Points = nil },
+		"tone of paxos":    func(p *plot.Picture) { p.Lines[1].Tone = 17 },
+		"mark p1 killed":   func(p *plot.Picture) { p.Marks = []plot.Mark{{Name: "p1 killed"}} },
 	} {
 		p := lines()
 		change(&p)

@@ -51,22 +51,17 @@ func (s Style) Check() error {
 // Save writes files into an existing directory: name.svg, name.png and name.pdf with the picture, name.csv
 // with its values, and name.txt with its title and conditions. It replaces files of these names atomically.
 func (s Style) Save(dir, name string, p Picture) error {
-	page, err := s.pageOf(p)
+	l, err := s.lay(p)
 	if err != nil {
 		return err
 	}
-	return page.save(dir, name, p.CSV, p.caption)
+	return page{l.width, l.height, l.draw}.save(dir, name, p.CSV, p.caption)
 }
 
 // page is a picture or a sheet that is laid out.
 type page struct {
 	width, height vg.Length
 	draw          func(draw.Canvas)
-}
-
-func (s Style) pageOf(p Picture) (page, error) {
-	l, err := s.lay(p)
-	return page{l.width, l.height, l.draw}, err
 }
 
 func (p page) save(dir, name string, values, caption func(io.Writer) error) error {
@@ -81,21 +76,6 @@ func (p page) save(dir, name string, values, caption func(io.Writer) error) erro
 	}
 	return nil
 }
-
-// write writes a picture in one format.
-func (s Style) write(p Picture, format func(page, io.Writer) error, to io.Writer) error {
-	laid, err := s.pageOf(p)
-	if err != nil {
-		return err
-	}
-	return format(laid, to)
-}
-
-// SVG writes the picture, 800 pixels wide.
-func (p Picture) SVG(to io.Writer) error { return Style{}.write(p, page.svg, to) }
-
-// PNG writes the picture with twice the pixels at which it is shown, so that it is sharp.
-func (p Picture) PNG(to io.Writer) error { return Style{}.write(p, page.png, to) }
 
 func (p page) svg(to io.Writer) error {
 	canvas := &svgCanvas{Canvas: vgsvg.New(p.width, p.height)}
@@ -127,6 +107,7 @@ func (c *svgCanvas) FillString(f font.Face, at vg.Point, text string) {
 	c.Canvas.FillString(f, at, text)
 }
 
+// png writes the page with twice the pixels at which it is shown, so that it is sharp.
 func (p page) png(to io.Writer) error {
 	// Small pictures have as many pixels as large ones, because a printer has more to the inch.
 	const pixels, least = 1600, 192

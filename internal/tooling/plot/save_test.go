@@ -30,7 +30,6 @@ func TestCSVHasValuesWithTheirUnits(t *testing.T) {
 			{"fall+spring", "8192", "1900000", "", ""},
 			{"paxos", "1", "2000", "", ""},
 			{"paxos", "64", "70000", "", ""},
-			{"what the disk allows", "", "500000", "", ""},
 			{"p1 killed", "70", "", "", ""},
 		}},
 		{groups(), [][]string{
@@ -38,7 +37,6 @@ func TestCSVHasValuesWithTheirUnits(t *testing.T) {
 			{"etcd/raft", "C = 1", "1.3", "1.2", "1.4"},
 			{"etcd/raft", "C = 64", "2.1", "", ""},
 			{"dragonboat", "C = 1", "3.3", "", ""},
-			{"1.75", "", "1.75", "", ""},
 		}},
 	} {
 		var out bytes.Buffer
