@@ -18,12 +18,11 @@ import (
 type roles struct {
 	inert
 	node *Node
-	of   *seasons.Roles
 }
 
 func newRoles(n *Node, of *seasons.Roles) *roles {
 	n.notLearner = n.config.notLearner(of)
-	return &roles{node: n, of: of}
+	return &roles{node: n}
 }
 
 // links makes peers compare the interval between checkpoints. An acceptor sizes its admission window by that

@@ -100,7 +100,7 @@ func TestAgainstAllSets(t *testing.T) {
 }
 
 func TestStrangersAndDoublesDoNotCount(t *testing.T) {
-	for _, r := range []quorum.Rule{quorum.Majority(), quorum.Weighted(1, 0, 1, 1).Read, quorum.Only(1, 4)} {
+	for _, r := range []quorum.Rule{quorum.Majority(), quorum.Weights(2, 1, 0, 1, 1), quorum.Only(1, 4)} {
 		require.False(t, r.Enough(quorum.Processes(3), []process.ID{1, 1, 4}), r)
 	}
 }

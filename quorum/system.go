@@ -29,16 +29,6 @@ type System struct {
 // Sizes is the system with quorums of q1 members for reads, q2 for writes and qf for fast rounds.
 func Sizes(q1, q2, qf int) System { return System{Size(q1), Size(q2), Size(qf)} }
 
-// Weighted is the system in which reads and writes need more than half of all votes.
-func Weighted(votes ...int) System {
-	sum := 0
-	for _, v := range votes {
-		sum += v
-	}
-	r := Weights(process.Majority(sum), votes...)
-	return System{Read: r, Write: r}
-}
-
 // Grid is the system in which a row reads and a column writes. The processes fill the grid row by row.
 func Grid(rows, columns int) System {
 	across, down := make([][]process.ID, rows), make([][]process.ID, columns)

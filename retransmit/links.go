@@ -38,8 +38,7 @@ type Links struct {
 	clock       process.Clock
 	incarnation process.Incarnation
 	config      Config
-	peers       []*peer             // By process.ID − 1, nil for this process.
-	among       func() []process.ID // Nil for all.
+	peers       []*peer // By process.ID − 1, nil for this process.
 	ordered     func(p process.ID) bool
 	loop        loop
 
@@ -72,16 +71,8 @@ func (r *Links) Deliver(
 // Self is the process that these links belong to.
 func (r *Links) Self() process.ID { return r.net.Self() }
 
-// All is every process, in ascending order, or the answer of the function that Among was given.
-func (r *Links) All() []process.ID {
-	if r.among != nil {
-		return r.among()
-	}
-	return r.net.All()
-}
-
-// Among makes All return only some processes, such as those of a configuration. The links to the others stay.
-func (r *Links) Among(some func() []process.ID) { r.among = some }
+// All is every process, in ascending order.
+func (r *Links) All() []process.ID { return r.net.All() }
 
 // Heard is the last incarnation of a process that a packet has come from, 0 if none has.
 func (r *Links) Heard(p process.ID) process.Incarnation {

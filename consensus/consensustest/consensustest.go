@@ -87,14 +87,6 @@ func CheckOver(
 	return stage.Check(subject(f, registers), a)
 }
 
-// Models are the models whose states CheckOver searches. If the Replay of a failure is a schedule of
-// one of them, explore.Replay shows the failure again, with a trace.
-func Models(
-	f Factory, registers registertest.Factory, a conformance.Assumptions,
-) []explore.Model {
-	return subject(f, registers).Models(a)
-}
-
 // Hunt does one random run, like stage.Hunt.
 func Hunt(
 	f Factory, registers registertest.Factory, a conformance.Assumptions, seed uint64,
@@ -105,7 +97,7 @@ func Hunt(
 
 func subject(f Factory, registers registertest.Factory) stage.Subject {
 	return stage.Subject{
-		BuildOn: func(
+		Build: func(
 			m *sim.Monitor, h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 		) stage.Part {
 			return m.WatchConsensus(f(h, registers(h, net, c), c), net.Self())

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"paxon/process"
-	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim"
@@ -21,9 +20,7 @@ type Load struct {
 	CopiesReceived float64
 	// Sent and Received are its messages to and from other processes, of all types that Count counts.
 	Sent, Received float64
-	// Requests are those of Received that are register messages.
-	Requests float64
-	Forced   float64 // Its forced logs, those of checkpoints included.
+	Forced         float64 // Its forced logs, those of checkpoints included.
 }
 
 // padding is the length of a payload in the first run of Loads. The second run has twice that.
@@ -47,7 +44,6 @@ func Loads(v seasons.Variant, processes int) ([]Load, error) {
 			CopiesReceived: (long[i].bytesReceived - w.bytesReceived) / padding / counted,
 			Sent:           w.sent / counted,
 			Received:       w.received / counted,
-			Requests:       w.requests / counted,
 			Forced:         w.forced / counted,
 		}
 	}
@@ -75,7 +71,7 @@ func weigh(v seasons.Variant, processes, length int) (weighing, error) {
 }
 
 // weight is what one process has done.
-type weight struct{ sent, received, bytesSent, bytesReceived, requests, forced float64 }
+type weight struct{ sent, received, bytesSent, bytesReceived, forced float64 }
 
 // weighing is the driver prompt, and adds up the weight of each process.
 type weighing []weight
@@ -88,9 +84,6 @@ func (w weighing) Message(from, to process.ID, p retransmit.Packet) []time.Durat
 		sender.bytesSent += bytes
 		receiver.received++
 		receiver.bytesReceived += bytes
-		if _, is := p.Body.(register.Message); is {
-			receiver.requests++
-		}
 	}
 	return prompt{}.Message(from, to, p)
 }

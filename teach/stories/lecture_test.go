@@ -2,6 +2,7 @@ package stories_test
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,11 +78,11 @@ func TestANoBreakSpaceIsNamed(t *testing.T) {
 
 func lecture(tb testing.TB) teach.Lecture {
 	tb.Helper()
-	l, err := stories.Lecture()
-	if err != nil {
-		tb.Fatal(err)
-	}
-	return l
+	known, err := stories.All()
+	require.NoError(tb, err)
+	all, err := stories.Lectures(known)
+	require.NoError(tb, err)
+	return all[slices.IndexFunc(all, func(l teach.Lecture) bool { return l.Name == stories.MainLecture })]
 }
 
 func TestEachLectureFillsItsTime(t *testing.T) {

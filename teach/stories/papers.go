@@ -96,11 +96,6 @@ type chapter struct {
 	Runs       []figure     // Each run at its end.
 }
 
-// Papers is Printer.Papers with the paper's words.
-func Papers(library teach.Library, l teach.Lecture, known []teach.Story) (map[string][]byte, error) {
-	return Printer{Library: library}.Papers(l, known)
-}
-
 // Papers makes handout.html for the students and notes.html for the teacher. Both cover the stories of the
 // lecture, which must be among the known ones. They need no other file.
 func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte, error) {

@@ -12,7 +12,7 @@ import (
 
 func papers(tb testing.TB, l teach.Lecture, known []teach.Story) (handout, notes string) {
 	tb.Helper()
-	files, err := stories.Papers(teach.Library{}, l, known)
+	files, err := stories.Printer{}.Papers(l, known)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -88,9 +88,9 @@ func TestAHandoutSaysNothingTwice(t *testing.T) {
 
 func TestPapersRefuseUnknownAndBrokenStories(t *testing.T) {
 	s := teach.Story{Name: "c", Steps: []teach.Step{{Orders: []string{"heal"}}}}
-	_, err := stories.Papers(teach.Library{}, lectureOf(s), twoStories)
+	_, err := stories.Printer{}.Papers(lectureOf(s), twoStories)
 	expectError(t, err, `the story "c": expected one of a, b`)
-	_, err = stories.Papers(teach.Library{}, lectureOf(s), []teach.Story{s})
+	_, err = stories.Printer{}.Papers(lectureOf(s), []teach.Story{s})
 	expectError(t, err, "story c, step 1")
 }
 

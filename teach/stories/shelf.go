@@ -105,16 +105,3 @@ func Lectures(known []teach.Story) (all []teach.Lecture, _ error) {
 	}
 	return all, nil
 }
-
-// Lecture returns the main one of the built-in lectures.
-func Lecture() (teach.Lecture, error) {
-	known, err := All()
-	if err != nil {
-		return teach.Lecture{}, err
-	}
-	all, err := Lectures(known)
-	if err != nil {
-		return teach.Lecture{}, err
-	}
-	return all[slices.IndexFunc(all, func(l teach.Lecture) bool { return l.Name == MainLecture })], nil
-}

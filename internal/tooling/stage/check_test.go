@@ -9,6 +9,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
+	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -16,7 +17,7 @@ import (
 func idle(end func(a *Attempt)) Subject {
 	return Subject{
 		Build: func(
-			_ *sim.Monitor, _ *sim.Host, net retransmit.Net[register.Message], _ register.Config,
+			_ *sim.Monitor, _ seasons.Host, net retransmit.Net[register.Message], _ register.Config,
 		) Part {
 			return &ending{net: net}
 		},

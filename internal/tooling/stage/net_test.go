@@ -10,6 +10,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
+	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -34,9 +35,9 @@ func witnesses(a conformance.Assumptions) (s *Stage, heard *[]string) {
 	heard = &[]string{}
 	return newStage(Subject{
 		Build: func(
-			_ *sim.Monitor, h *sim.Host, net retransmit.Net[register.Message], _ register.Config,
+			_ *sim.Monitor, h seasons.Host, net retransmit.Net[register.Message], _ register.Config,
 		) Part {
-			return witness{net, heard, fmt.Sprintf("%v.%d", net.Self(), h.Incarnation())}
+			return witness{net, heard, fmt.Sprintf("%v.%d", net.Self(), h.Incarnation)}
 		},
 	}, a, prompt{}, 0, true), heard
 }

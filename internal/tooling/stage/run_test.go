@@ -32,7 +32,7 @@ func (r resending) tick() {
 
 // Two of five processes are no quorum, so a script may wait in vain while their messages pile up.
 func TestARunDoesNotWaitBehindACut(t *testing.T) {
-	subject := Subject{Instances: 1, BuildOn: func(
+	subject := Subject{Instances: 1, Build: func(
 		_ *sim.Monitor, h seasons.Host, net retransmit.Net[register.Message], _ register.Config,
 	) Part {
 		r := resending{h.Clock, net}

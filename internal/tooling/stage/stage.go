@@ -41,11 +41,9 @@ type Part interface {
 
 // Subject is a kind of part under test.
 type Subject struct {
-	// Build makes the array of one incarnation of a process, watched by the monitor.
-	Build func(m *sim.Monitor, h *sim.Host, net retransmit.Net[register.Message],
-		c register.Config) Part
-	// BuildOn, if not nil, replaces Build. Its host is shared with the parts of Assumptions.Within.
-	BuildOn func(m *sim.Monitor, h seasons.Host, net retransmit.Net[register.Message],
+	// Build makes the array of one incarnation of a process, watched by the monitor. Its host is shared
+	// with the parts of Assumptions.Within.
+	Build func(m *sim.Monitor, h seasons.Host, net retransmit.Net[register.Message],
 		c register.Config) Part
 	// Attempt begins the operations of round k in an instance that decide v, or the value found there.
 	Attempt func(s *Stage, p process.ID, l register.Instance, k register.Round,
@@ -205,11 +203,7 @@ func (s *Stage) build(h *sim.Host) sim.Actor {
 		offer = v.Needs(offer)
 	}
 	m.own = v.BuildOwn(offer, ownNet{m.net})
-	if config := v.RegisterConfig(all, offer.Options.Limits); s.subject.BuildOn != nil {
-		m.part = s.subject.BuildOn(s.Monitor, offer, m.net, config)
-	} else {
-		m.part = s.subject.Build(s.Monitor, h, m.net, config)
-	}
+	m.part = s.subject.Build(s.Monitor, offer, m.net, v.RegisterConfig(all, offer.Options.Limits))
 	m.net.constructing = false
 	m.retrieve(earlier)
 	return m
