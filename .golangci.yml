@@ -173,6 +173,7 @@ linters:
             - paxon/internal/ids$
             - paxon/internal/killboard/flawed$ # Only for sim/replay: see the rule broken.
             - paxon/internal/logtail$
+            - paxon/internal/prose$
             - paxon/internal/report$
             - paxon/internal/tooling/scope$
             - paxon/internal/steward$

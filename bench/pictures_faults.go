@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/prose"
 	"paxon/internal/tooling/plot"
 	"paxon/seasons/catalog"
 )
@@ -99,9 +100,9 @@ func panelOf(fault Fault, r Repetition, from, to float64) plot.Panel {
 	}
 	switch fault {
 	case Limp, PauseAll: // They have many equal gaps.
-		p = plot.Panel{Note: fmt.Sprintf("rate × %.2f, %s", o.share(), changesOf(o.After.Changes))}
+		p = plot.Panel{Note: fmt.Sprintf("rate × %.2f, %s", o.share(), prose.Counted(o.After.Changes, "change"))}
 	case NoFault:
-		p.Note += ", " + changesOf(o.After.Changes)
+		p.Note += ", " + prose.Counted(o.After.Changes, "change")
 	default:
 	}
 	if o.final() {
@@ -117,11 +118,4 @@ func panelOf(fault Fault, r Repetition, from, to float64) plot.Panel {
 		}
 	}
 	return p
-}
-
-func changesOf(n int) string {
-	if n == 1 {
-		return "1 change"
-	}
-	return fmt.Sprintf("%d changes", n)
 }

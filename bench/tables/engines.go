@@ -3,6 +3,8 @@ package tables
 import (
 	"context"
 	"fmt"
+
+	"paxon/internal/prose"
 )
 
 const enginesTable = "engines"
@@ -86,7 +88,7 @@ func (r *runner) compareEngines(registers, ordered *rival) Table {
 			if e.keys > 0 {
 				cells[3] = ours.over(ordered.speeds[point{loads[0].name, clients}].Cells[0], float64(e.keys))
 			}
-			t.Rows = append(t.Rows, Row{count(clients) + ", " + e.name, Machine, cells})
+			t.Rows = append(t.Rows, Row{prose.Counted(clients, "client") + ", " + e.name, Machine, cells})
 		}
 	}
 	return t

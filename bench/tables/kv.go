@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"strconv"
+
+	"paxon/internal/prose"
 )
 
 // keyed is what clients do with keys.
@@ -143,7 +145,7 @@ func (r *runner) measure(ctx context.Context, v *rival, name string, l Load) err
 	if l.Spread && (v.single || l.Clients < Regions) {
 		return nil
 	}
-	what := fmt.Sprintf("%s, %s: %s", name, count(l.Clients), v.name)
+	what := fmt.Sprintf("%s, %s: %s", name, prose.Counted(l.Clients, "client"), v.name)
 	r.progress(what)
 	s, err := v.store.Load(ctx, l)
 	if err != nil {
@@ -151,7 +153,7 @@ func (r *runner) measure(ctx context.Context, v *rival, name string, l Load) err
 	}
 	at := point{name, l.Clients}
 	if _, has := v.speeds[at]; !has {
-		v.speeds[at] = Row{count(l.Clients) + ", " + v.name, Machine, make([]Cell, len(columnsOfStores()))}
+		v.speeds[at] = Row{prose.Counted(l.Clients, "client") + ", " + v.name, Machine, make([]Cell, len(columnsOfStores()))}
 	}
 	v.speeds[at].add(s.PerSecond, s.P50, s.P99)
 	return nil
@@ -186,13 +188,6 @@ func (r *runner) stores(p part, rivals []*rival) Table {
 		}
 	}
 	return t
-}
-
-func count(clients int) string {
-	if clients == 1 {
-		return "1 client"
-	}
-	return fmt.Sprintf("%d clients", clients)
 }
 
 func (r *runner) howStores() []string {

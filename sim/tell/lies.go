@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"paxon/internal/ids"
+	"paxon/internal/prose"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
@@ -29,7 +30,7 @@ func (t *tale) lied(liars []process.ID) Reason {
 	end := len(t.events) - 1
 	var who string
 	if active := slices.DeleteFunc(slices.Clone(liars), t.truthful); len(active) > 0 {
-		who = list(names(active)) + " lied."
+		who = prose.List(active) + " lied."
 	}
 	if r := t.decidedTwice(liars); r.Cause >= 0 {
 		return r.between(who, "")
@@ -87,13 +88,13 @@ func (t *tale) decidedTwice(liars []process.ID) Reason {
 		}
 		told = append(told, fmt.Sprintf("%v decided %s in L%d, view %s, on the votes of %s.",
 			t.events[at].Process, claimed(d), d.Instance, strings.TrimPrefix(d.View, "v"),
-			list(names(voters[i]))))
+			prose.List(voters[i])))
 	}
 	both := ids.Those(ids.Without(voters[0], liars), ids.In(voters[1]))
 	if len(both) == 0 {
 		return reason(second, "%s No correct process is in both quorums.", strings.Join(told, " "))
 	}
-	return reason(second, "%s %s voted for both without lying.", strings.Join(told, " "), list(names(both)))
+	return reason(second, "%s %s voted for both without lying.", strings.Join(told, " "), prose.List(both))
 }
 
 // contradiction finds the first two decisions of correct processes that differ. Second is −1 if there are
@@ -133,10 +134,3 @@ func (t *tale) voters(decision int) (all []process.ID) {
 
 // claimed is the batch of a vote or a decision if the trace names it, and else its digest.
 func claimed(t traced.Text) string { return cmp.Or(t.Value, t.Digest) }
-
-func names(some []process.ID) (all []string) {
-	for _, p := range some {
-		all = append(all, p.String())
-	}
-	return all
-}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"paxon/internal/ids"
+	"paxon/internal/prose"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/register"
@@ -151,9 +152,9 @@ func (t *tale) unheeded(common []witness) Reason {
 		told = append(told, fmt.Sprintf("%v reported what round %v had written", w.process, written))
 	}
 	if len(hashes) == len(common) {
-		return reason(read.end, "%s held only the hash of %s.", list(hashes), write.Value)
+		return reason(read.end, "%s held only the hash of %s.", prose.List(hashes), write.Value)
 	}
-	return reason(read.end, "%s, but the read did not return %s.", list(told), write.Value)
+	return reason(read.end, "%s, but the read did not return %s.", prose.List(told), write.Value)
 }
 
 // apart explains two operations that have counted no copy in common.
@@ -172,7 +173,7 @@ func (t *tale) apart(a, b *operation) Reason {
 		}
 	}
 	return reason(max(a.end, b.end), "The quorums of round %v (%s) and round %v (%s) do not intersect.",
-		a.Round, list(one), b.Round, list(other))
+		a.Round, prose.List(one), b.Round, prose.List(other))
 }
 
 // storesCopies says whether the run has records of the type register.Copy.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"strings"
 
 	"paxon/internal/traced"
 	"paxon/process"
@@ -166,12 +165,4 @@ func (t *tale) recorded(kind string, p process.ID, o *operation, before int) int
 		return r.IsCopy() && e.Process == p && instanceOf(e) == o.Instance &&
 			(written == o.Round || o.Name == "read" && promised == o.Round)
 	})
-}
-
-// list joins words as in "p1, p2 and p3".
-func list(words []string) string {
-	if last := len(words) - 1; last > 0 {
-		return strings.Join(words[:last], ", ") + " and " + words[last]
-	}
-	return strings.Join(words, "")
 }

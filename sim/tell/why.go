@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/prose"
 	"paxon/internal/traced"
 	"paxon/register"
 	"paxon/sim"
@@ -157,9 +158,9 @@ func (t *tale) with(phrase string, o *operation) string {
 	case o == nil || len(t.quorum(o)) == 0:
 		return ""
 	case !t.allAnswered(o):
-		return ", having counted " + list(t.quorum(o))
+		return ", having counted " + prose.List(t.quorum(o))
 	}
-	return fmt.Sprintf(phrase, list(t.quorum(o)))
+	return fmt.Sprintf(phrase, prose.List(t.quorum(o)))
 }
 
 // alone explains a violation that is no conflict of two operations.

@@ -56,11 +56,3 @@ func Caveat(report string) string {
 	}
 	return ""
 }
-
-// Counted is a number with a regular noun, as in "1 run" and "2 runs".
-func Counted[N int | uint64](n N, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/prose"
 )
 
 // verdictOf describes the results of some searches. A search that was cut proves nothing, and never passes.
@@ -15,14 +16,14 @@ func verdictOf(searches []*Options) (v cli.Verdict) {
 		states += r.States
 		switch {
 		case r.Violation != nil:
-			v.Failure = r.Violation.Property + " breaks after " + cli.Counted(len(r.Schedule), "choice")
+			v.Failure = r.Violation.Property + " breaks after " + prose.Counted(len(r.Schedule), "choice")
 		case r.Cut != "":
 			cuts = append(cuts, r.Cut)
 		case len(r.Never) > 0:
 			v.Failure = fmt.Sprintf("the search shows too little, as no run has the event %q", r.Never[0])
 		}
 	}
-	v.Done = cli.Counted(states, "state")
+	v.Done = prose.Counted(states, "state")
 	switch {
 	case len(cuts) == 0:
 		v.Success = "passed: the checked properties hold in all " + v.Done + " within these bounds"

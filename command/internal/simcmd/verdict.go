@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/prose"
 	"paxon/sim"
 )
 
@@ -20,7 +21,7 @@ func (o *Options) Verdict(all []Hunted, kinds int) cli.Verdict {
 		}
 	}
 	v := cli.Verdict{
-		Success: "passed: the checked properties held in " + cli.Counted(runs, "random run"),
+		Success: "passed: the checked properties held in " + prose.Counted(runs, "random run"),
 		Done:    fmt.Sprintf("%d of %.0f runs", runs, float64(o.Seeds)*float64(kinds)),
 	}
 	v.Success += o.idleness(all)

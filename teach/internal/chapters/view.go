@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/prose"
 	"paxon/internal/tooling/scene"
 	"paxon/process"
 	"paxon/register"
@@ -62,10 +63,7 @@ func (r *run) proposerFacts(s *server) (facts []scene.Fact) {
 
 // needs is a fact such as "needs 2 votes".
 func needs(n int, what string) scene.Fact {
-	if n != 1 {
-		what += "s"
-	}
-	return scene.Fact{Text: fmt.Sprintf("needs %d %s", n, what)}
+	return scene.Fact{Text: "needs " + prose.Counted(n, what)}
 }
 
 // had is a report as its proposer remembers it.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/prose"
 	"paxon/process"
 	"paxon/register"
 )
@@ -37,13 +38,7 @@ func names(some []process.ID) (all []string) {
 }
 
 // listed is a list such as "A, B and C".
-func listed(some []process.ID) string {
-	all := names(some)
-	if last := len(all) - 1; last > 0 {
-		return strings.Join(all[:last], ", ") + " and " + all[last]
-	}
-	return strings.Join(all, "")
-}
+func listed(some []process.ID) string { return prose.List(names(some)) }
 
 func (r *run) did(a act) {
 	if !r.wild {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/prose"
 	"paxon/seasons"
 	"paxon/sim"
 	"paxon/teach"
@@ -58,7 +59,7 @@ func Lab6(o Options, goal labs.Goal, answer string) Result {
 	}
 	v.difference = differs(yours.Events(), "Two values are decided.", "")
 	r := v.result(o, title(6, "passed"), fmt.Sprintf("Your schedule has %s. The shortest known one has %d.",
-		counted(len(yours.Done()), "intervention"), shortest))
+		prose.Counted(len(yours.Done()), "intervention"), shortest))
 	r.Verdict.Passed, r.Par = true, shortest
 	r.Verdict.Text += next(6)
 	return r
@@ -80,7 +81,7 @@ func besideTheGoal(yours *played, goal labs.Goal) *difference {
 	}
 	switch first, second := slices.Index(all, goal.First), slices.Index(all, goal.Second); {
 	case first < 0 || second < 0:
-		return differs(last.Event, "In your run, "+listed(all)+".", "Which propose differs from your goal?",
+		return differs(last.Event, "In your run, "+prose.List(all)+".", "Which propose differs from your goal?",
 			"A propose on the page has fields for its value and its round.")
 	case second < first:
 		return differs(last.Event, "The lower round decides first.",

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"paxon/internal/ids"
+	"paxon/internal/prose"
 	"paxon/omega/omegatest"
 	"paxon/process"
 	"paxon/sim"
@@ -64,7 +65,7 @@ func differInLeaders(yours, sound *played) *difference {
 			views = append(views, fmt.Sprintf("%v elects %v", p, late[0].To))
 		}
 	}
-	return differs(since, "The processes disagree for good: "+listed(views)+"."+instead,
+	return differs(since, "The processes disagree for good: "+prose.List(views)+"."+instead,
 		"Which facts are the same at all correct processes?",
 		"A process must judge itself as the others judge it.")
 }

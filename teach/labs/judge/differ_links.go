@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/prose"
 	"paxon/retransmit/retransmittest"
 	"paxon/sim"
 	"paxon/sim/tell"
@@ -193,7 +194,7 @@ func (f fate) undelivered(sound fate) *difference {
 
 func (f fate) abandoned(last line) *difference {
 	return differs(last.number, fmt.Sprintf("%v gives up %s after %s, without an acknowledgement. "+
-		"A sound part sends it again.", f.call.Process, f.name, counted(len(f.sent), "attempt")),
+		"A sound part sends it again.", f.call.Process, f.name, prose.Counted(len(f.sent), "attempt")),
 		"How many packets may a link lose?", "A timer fires only once.",
 		"Only Cancel or its own acknowledgement ends the sending of a message.")
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"paxon/internal/ids"
+	"paxon/internal/prose"
 	"paxon/internal/traced"
 	"paxon/process"
 	"paxon/sim"
@@ -66,7 +67,7 @@ func differInQuorums(yours, sound *played) *difference {
 				return differs(max(first.end.Event, second.end.Event), fmt.Sprintf(
 					"The quorums are disjoint. The %s has the quorum %s. The %s has the quorum %s. "+
 						"A sound part lets one wait.",
-					first.name(), listed(first.acked), second.name(), listed(second.acked)),
+					first.name(), prose.List(first.acked), second.name(), prose.List(second.acked)),
 					"Which process could tell one operation of the other?",
 					"Any two quorums must share a process.",
 					"If a set is enough, the remaining processes must not be.")
@@ -90,14 +91,14 @@ func stuck(o operation, sound []operation) *difference {
 		if n >= 0 {
 			return differs(o.heard,
 				fmt.Sprintf("%v never asks %v, and so the %s waits for ever. A sound part "+
-					"gets the quorum %s.", o.Process, s.acked[n], o.name(), listed(s.acked)),
+					"gets the quorum %s.", o.Process, s.acked[n], o.name(), prose.List(s.acked)),
 				fmt.Sprintf("How could %v notice that it needs another answer?", o.Process),
 				"No message announces a crash.", "A deferred request must leave after some time.")
 		}
 	}
 	answers := "no acknowledgement"
 	if len(o.acked) > 0 {
-		answers = "the acknowledgements of " + listed(o.acked)
+		answers = "the acknowledgements of " + prose.List(o.acked)
 	}
 	return differs(o.heard, fmt.Sprintf("The %s still waits with %s. %s", o.name(), answers, instead),
 		"Which further answer does the operation wait for, and can it come?",

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"paxon/internal/killboard/brokenregister"
+	"paxon/internal/prose"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/sim"
@@ -79,7 +80,7 @@ func (e *Exam) judgeTest(o Options) (r Result) {
 	if len(r.Failed) == 0 {
 		return passed(7, fmt.Sprintf(
 			"Your test passes %d sound parts and finds %d broken ones, in %s with %d events.",
-			len(subjects)-len(quarries()), len(quarries()), counted(runs, "run"), events))
+			len(subjects)-len(quarries()), len(quarries()), prose.Counted(runs, "run"), events))
 	}
 	return r
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/prose"
 	"paxon/omega/omegatest"
 	"paxon/process"
 	"paxon/sim"
@@ -160,7 +161,7 @@ func (c *cluster) leaders() string {
 			views = append(views, p.String()+" has no leader")
 		}
 	}
-	return listed(views)
+	return prose.List(views)
 }
 
 // tick lets a millisecond pass. The processes that have work do it at the same time.

@@ -8,6 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/draw"
+	"paxon/internal/prose"
 	"paxon/sim"
 	"paxon/sim/tell"
 	"paxon/teach"
@@ -96,46 +97,23 @@ func failing(property string) string {
 	return fmt.Sprintf("The property “%s” does not hold. *%s*", property, promise(property))
 }
 
-// listed joins words as in "p1, p2 and p3".
-func listed[T any](words []T) string {
-	var b strings.Builder
-	for n, word := range words {
-		switch {
-		case n == 0:
-		case n == len(words)-1:
-			b.WriteString(" and ")
-		default:
-			b.WriteString(", ")
-		}
-		fmt.Fprint(&b, word)
-	}
-	return b.String()
-}
-
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}
-
 // countedIn says how much a layer has tried.
 func countedIn(layer string, n int) string {
 	switch layer {
 	case conformance.Script:
-		return counted(n, "prepared run")
+		return prose.Counted(n, "prepared run")
 	case conformance.Persistence:
-		return counted(n, "run") + " with a crash at a chosen point"
+		return prose.Counted(n, "run") + " with a crash at a chosen point"
 	case conformance.Seeds:
-		return counted(n, "random run")
+		return prose.Counted(n, "random run")
 	case conformance.Branches:
-		return counted(n, "run") + " that build on each other"
+		return prose.Counted(n, "run") + " that build on each other"
 	case conformance.Hygiene:
-		return counted(n, "run") + " for determinism"
+		return prose.Counted(n, "run") + " for determinism"
 	case conformance.Exhaustive:
 		return fmt.Sprint(n, " schedules or states")
 	}
-	return counted(n, "run") + " with prepared " + layer
+	return prose.Counted(n, "run") + " with prepared " + layer
 }
 
 // passed is the verdict on a part that passes its lab.

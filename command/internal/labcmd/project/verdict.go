@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"paxon/draw"
+	"paxon/internal/prose"
 	"paxon/internal/tooling/lockstep"
 	"paxon/sim"
 	"paxon/sim/tell"
@@ -114,7 +115,7 @@ func told(s lockstep.Step, timers bool) string {
 		records = append(records, "has "+lockstep.Text(record))
 	}
 	lines := append([]string{s.Process.String() + " " + map[string]string{
-		lockstep.Start:   "starts with " + counted(len(e.Records), "record"),
+		lockstep.Start:   "starts with " + prose.Counted(len(e.Records), "record"),
 		lockstep.Message: fmt.Sprintf("gets from %v: %s", e.From, lockstep.Text(e.Body)),
 		lockstep.Timer:   fmt.Sprintf("gets the timer %q", e.Name),
 		lockstep.Request: fmt.Sprintf("gets the request %q", e.Value),

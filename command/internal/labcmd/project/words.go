@@ -96,13 +96,6 @@ func (r *run) advice(moments []moment, property string, values []string) (questi
 	return question, hints
 }
 
-func counted(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}
-
 // clipped fits a program's text into a line.
 func clipped(line string) string { return tell.Shorten(text.Printable(line), 160) }
 
