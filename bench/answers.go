@@ -34,7 +34,7 @@ func (l *load) done(messages []*Message, err error) {
 	l.waiting = false
 	l.mu.Unlock()
 	if woken {
-		l.signal()
+		wait.Wake(l.wake)
 	}
 }
 

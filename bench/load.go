@@ -246,17 +246,10 @@ func (l *load) wait(ctx context.Context) error {
 	}
 }
 
-func (l *load) signal() {
-	select {
-	case l.wake <- struct{}{}:
-	default: // The token that lies there says the same.
-	}
-}
-
 // stop has run come to its end.
 func (l *load) stop() {
 	l.over.Store(true)
-	l.signal()
+	wait.Wake(l.wake)
 }
 
 // note keeps the first error. It is called with the lock held.

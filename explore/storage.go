@@ -42,7 +42,7 @@ func (s *store) commit(h *Host) {
 		if o.record == nil {
 			continue
 		}
-		h.trace.durable(h, o)
+		h.trace.record("durable", h, o)
 		if o.done != nil {
 			o.done()
 		}
@@ -79,7 +79,7 @@ type storeOf struct{ *Host }
 // Put is process.Store.
 func (s storeOf) Put(space process.Space, key uint64, record process.Record, done func()) {
 	o := put{space, key, strict.Copy(record), done, s.cause}
-	s.trace.put(s.Host, o)
+	s.trace.record("put", s.Host, o)
 	s.store.pending = append(s.store.pending, o)
 }
 

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 	"paxon/node"
 	"paxon/register"
@@ -38,12 +39,7 @@ func (a *applier) init(m Machine) {
 	a.endReplay = sync.OnceFunc(func() { close(a.replayed) })
 }
 
-func (a *applier) signal() {
-	select {
-	case a.wake <- struct{}{}:
-	default:
-	}
-}
+func (a *applier) signal() { wait.Wake(a.wake) }
 
 func (a *applier) current() tob.Position {
 	return tob.Position{Instance: register.Instance(a.instance.Load()), Offset: a.offset.Load()}

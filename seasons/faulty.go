@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"paxon/process"
+	"paxon/quorum"
 )
 
 // Correct is how many of so many processes must be correct for the variant to make progress, whichever
@@ -13,10 +14,7 @@ func (v Variant) Correct(processes int) int {
 	if v.byNumber() {
 		return v.number(processes)
 	}
-	all := make([]process.ID, processes)
-	for i := range all {
-		all[i] = process.ID(i + 1)
-	}
+	all := quorum.Processes(processes)
 	faulty := 1
 	for faulty < processes && v.withoutAny(all, all, 0, faulty) {
 		faulty++

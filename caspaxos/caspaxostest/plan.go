@@ -7,6 +7,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/conformance"
 	"paxon/process"
+	"paxon/quorum"
 )
 
 // duration is the virtual time with faults.
@@ -108,10 +109,7 @@ func (p *plan) change(a conformance.Assumptions, r *rand.Rand) {
 
 // initial is majorities, or quorums of another kind (appendix B).
 func initial(members int, r *rand.Rand) caspaxos.Configuration {
-	var all []process.ID
-	for p := range members {
-		all = append(all, process.ID(p+1))
-	}
+	all := quorum.Processes(members)
 	quorums := func(least int) caspaxos.Quorums { return caspaxos.Quorums{Among: all, Least: least} }
 	switch n := r.IntN(6); {
 	case n == 0:

@@ -14,6 +14,7 @@ import (
 	"paxon/internal/killboard/brokencaspaxos"
 	"paxon/internal/killboard/flawed"
 	"paxon/process"
+	"paxon/quorum"
 	"paxon/seasons"
 )
 
@@ -164,10 +165,7 @@ func (s Setting) initial(proposers int) (c caspaxos.Configuration, err error) {
 	if members == 0 {
 		members = s.Processes
 	}
-	var all []process.ID
-	for p := range s.Processes {
-		all = append(all, process.ID(p+1))
-	}
+	all := quorum.Processes(s.Processes)
 	if members > s.Processes || len(s.Quorums) != 0 && len(s.Quorums) != 2 {
 		return c, fmt.Errorf("members %d, quorums %v of %d processes: expected as many at most, "+
 			"and two sizes", members, s.Quorums, s.Processes)

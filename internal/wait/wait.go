@@ -16,3 +16,11 @@ func For(ctx context.Context, d time.Duration) error {
 		return Cause(ctx)
 	}
 }
+
+// Wake puts a token into a channel that has room for one. A token that lies there already says the same.
+func Wake(tokens chan<- struct{}) {
+	select {
+	case tokens <- struct{}{}:
+	default:
+	}
+}

@@ -43,13 +43,6 @@ func (w *writer) init(patience time.Duration) {
 	w.queue, w.wake, w.stopped = queue.New(patience), make(chan struct{}, 1), make(chan struct{})
 }
 
-func (w *writer) signal() {
-	select {
-	case w.wake <- struct{}{}:
-	default:
-	}
-}
-
 // begin queues a pipeline.
 func (w *writer) begin(ctx context.Context, steps []kv.Step) (end func() ([]kv.Outcome, error)) {
 	r := &queue.Request{Context: ctx, Steps: steps, Done: make(chan struct{})}
@@ -65,7 +58,7 @@ func (w *writer) begin(ctx context.Context, steps []kv.Step) (end func() ([]kv.O
 		r.End(w.err)
 	}
 	w.mu.Unlock()
-	w.signal()
+	wait.Wake(w.wake)
 	return func() ([]kv.Outcome, error) {
 		select {
 		case <-r.Done:
@@ -91,7 +84,7 @@ func (w *writer) contested(c items.Contest) {
 	w.mu.Lock()
 	w.inbox.contests = append(w.inbox.contests, c)
 	w.mu.Unlock()
-	w.signal()
+	wait.Wake(w.wake)
 }
 
 // ended takes the result of a command, usually on the applier's goroutine.
@@ -106,7 +99,7 @@ func (w *writer) ended(g *queue.Group, result machine.Result, err error) {
 		g.Fail(w.err)
 	}
 	w.mu.Unlock()
-	w.signal()
+	wait.Wake(w.wake)
 }
 
 // run sends commands until the replica stops.

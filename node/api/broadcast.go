@@ -139,7 +139,7 @@ func (h *handler) deliver(
 		select {
 		case o := <-ended:
 			if o.Status != tob.Full {
-				return o.Position, errorOf(o, len(m.Payload), h.node.PayloadLimit())
+				return o.Position, h.node.ErrorOf(o, len(m.Payload))
 			}
 			if err := h.resubmit(ctx, m, s, done); err != nil {
 				return tob.Position{}, errGap(m.Sequence)
@@ -204,24 +204,4 @@ func repeatAdvice(m tob.Broadcast) string {
 	}
 	return "look for it in /v1/deliveries before you send it again; with the headers " + clientHeader +
 		" and " + sequenceHeader + " a message can be sent again at once"
-}
-
-// errorOf returns the error of an outcome, or nil if the message is delivered.
-func errorOf(o tob.Outcome, size, limit int) error {
-	switch o.Status {
-	case tob.Delivered:
-		return nil
-	case tob.Forgotten:
-		return node.ErrForgotten
-	case tob.Taken:
-		return node.ErrTaken
-	case tob.Expired:
-		return node.ErrExpired
-	case tob.TooLarge:
-		return &node.TooLargeError{Size: size, Limit: limit}
-	case tob.Unsigned:
-		return node.ErrUnsigned
-	case tob.Pending, tob.Full:
-	}
-	panic(fmt.Sprintf("api: a broadcast ended with status %q", o.Status))
 }

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"path"
 	"time"
+
+	"paxon/internal/wait"
 )
 
 const (
@@ -55,7 +57,7 @@ func (v *volume) update(change func()) {
 func (v *volume) watch() {
 	for v.pause(v.timeout / ticks) {
 		v.update(v.tick)
-		signal(v.wake)
+		wait.Wake(v.wake)
 	}
 }
 

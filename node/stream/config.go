@@ -9,6 +9,7 @@ import (
 	"paxon/internal/rows"
 	"paxon/node/memory"
 	"paxon/process"
+	"paxon/quorum"
 	"paxon/seasons/table"
 )
 
@@ -70,13 +71,6 @@ func checkProcesses(n int) error {
 	return nil
 }
 
-func ids(processes int) (all []process.ID) {
-	for p := range process.ID(processes) {
-		all = append(all, p+1)
-	}
-	return all
-}
-
 // Format makes an empty stream in a directory, best one below /dev/shm. Each process gets a ring of so many
 // bytes, a multiple of 4 KiB. A payload may have table.MaxPayload of that. The error is a
 // *memory.FormattedError if the directory has a stream already.
@@ -84,7 +78,7 @@ func Format(dir string, processes, ring int) error {
 	if err := checkProcesses(processes); err != nil {
 		return err
 	}
-	layout, err := rows.Layout(cluster, ids(processes), ring)
+	layout, err := rows.Layout(cluster, quorum.Processes(processes), ring)
 	if err != nil {
 		return fmt.Errorf("stream: %w", err)
 	}
@@ -94,7 +88,7 @@ func Format(dir string, processes, ring int) error {
 // open maps the table.
 func (c Config) open() (*memory.Set, *rows.Rows, error) {
 	set, err := memory.Open(memory.Config{
-		Dir: c.Dir, Cluster: cluster, Content: rows.Content, Processes: ids(c.Processes), Process: c.Process,
+		Dir: c.Dir, Cluster: cluster, Content: rows.Content, Processes: quorum.Processes(c.Processes), Process: c.Process,
 	})
 	if _, missing := errors.AsType[*memory.UnformattedError](err); missing {
 		return nil, nil, fmt.Errorf("stream: %q has no stream: call Format first", c.Dir)

@@ -9,6 +9,7 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/process"
+	"paxon/quorum"
 	"paxon/seasons"
 )
 
@@ -73,10 +74,7 @@ func (k Kind) Shared() bool { return k == DiskHang || k == DiskFull || k == Disk
 // Needs says what a variant with so many processes lacks for the kind to occur, as in "expected a variant
 // with shared disks". It is empty if the variant lacks nothing.
 func (k Kind) Needs(v seasons.Variant, processes int) string {
-	all := make([]process.ID, processes)
-	for i := range all {
-		all[i] = process.ID(i + 1)
-	}
+	all := quorum.Processes(processes)
 	withoutRestart := slices.Contains([]Kind{Kill, Stop, Limp, Partition, Delay, Clock}, k)
 	switch {
 	case k.Shared() && !v.Disks:
