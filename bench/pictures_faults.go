@@ -100,7 +100,8 @@ func panelOf(fault Fault, r Repetition, from, to float64) plot.Panel {
 	}
 	switch fault {
 	case Limp, PauseAll: // They have many equal gaps.
-		p = plot.Panel{Note: fmt.Sprintf("rate × %.2f, %s", o.share(), prose.Counted(o.After.Changes, "change"))}
+		changes := prose.Counted(o.After.Changes, "change")
+		p = plot.Panel{Note: fmt.Sprintf("rate × %.2f, %s", o.share(), changes)}
 	case NoFault:
 		p.Note += ", " + prose.Counted(o.After.Changes, "change")
 	default:

@@ -153,7 +153,8 @@ func (r *runner) measure(ctx context.Context, v *rival, name string, l Load) err
 	}
 	at := point{name, l.Clients}
 	if _, has := v.speeds[at]; !has {
-		v.speeds[at] = Row{prose.Counted(l.Clients, "client") + ", " + v.name, Machine, make([]Cell, len(columnsOfStores()))}
+		row := prose.Counted(l.Clients, "client") + ", " + v.name
+		v.speeds[at] = Row{row, Machine, make([]Cell, len(columnsOfStores()))}
 	}
 	v.speeds[at].add(s.PerSecond, s.P50, s.P99)
 	return nil

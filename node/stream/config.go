@@ -88,7 +88,8 @@ func Format(dir string, processes, ring int) error {
 // open maps the table.
 func (c Config) open() (*memory.Set, *rows.Rows, error) {
 	set, err := memory.Open(memory.Config{
-		Dir: c.Dir, Cluster: cluster, Content: rows.Content, Processes: quorum.Processes(c.Processes), Process: c.Process,
+		Dir: c.Dir, Cluster: cluster, Content: rows.Content,
+		Processes: quorum.Processes(c.Processes), Process: c.Process,
 	})
 	if _, missing := errors.AsType[*memory.UnformattedError](err); missing {
 		return nil, nil, fmt.Errorf("stream: %q has no stream: call Format first", c.Dir)

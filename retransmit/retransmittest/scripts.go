@@ -4,9 +4,7 @@ import (
 	"time"
 
 	"paxon/conformance"
-	"paxon/internal/tooling/strict"
-	"paxon/process"
-	"paxon/retransmit"
+	"paxon/internal/tooling/suite"
 	"paxon/sim"
 )
 
@@ -36,7 +34,7 @@ func scripts(a conformance.Assumptions) []script {
 }
 
 func (s script) run(f Factory, a conformance.Assumptions) *conformance.Failure {
-	c := watch(f, sim.NewWorld(a.Processes, prompt{}))
+	c := watch(f, sim.NewWorld(a.Processes, suite.Prompt{}))
 	for _, p := range c.world.All() {
 		c.world.Start(p)
 	}
@@ -104,12 +102,3 @@ func restart(c *cluster) {
 		c.world.Start(2)
 	}
 }
-
-// prompt is the driver of scripts: every message takes a millisecond, and so does a disk.
-type prompt struct{ strict.Timed }
-
-func (prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration {
-	return []time.Duration{time.Millisecond}
-}
-func (prompt) Disk(process.ID) time.Duration           { return time.Millisecond }
-func (prompt) Survives(_ process.ID, underWay int) int { return underWay }

@@ -81,7 +81,8 @@ func besideTheGoal(yours *played, goal labs.Goal) *difference {
 	}
 	switch first, second := slices.Index(all, goal.First), slices.Index(all, goal.Second); {
 	case first < 0 || second < 0:
-		return differs(last.Event, "In your run, "+prose.List(all)+".", "Which propose differs from your goal?",
+		return differs(last.Event, "In your run, "+prose.List(all)+".",
+			"Which propose differs from your goal?",
 			"A propose on the page has fields for its value and its round.")
 	case second < first:
 		return differs(last.Event, "The lower round decides first.",
