@@ -58,7 +58,9 @@ func saved(t *testing.T, p plot.Picture) map[string]string {
 
 func svg(t *testing.T, p plot.Picture) string {
 	t.Helper()
-	return saved(t, p)[".svg"]
+	var out bytes.Buffer
+	require.NoError(t, plot.WriteSVG(&out, p))
+	return out.String()
 }
 
 func TestL1Determinism(t *testing.T) {

@@ -2,6 +2,7 @@
 //
 //	Search        a search of all states as a run of the layer exhaustive
 //	Guard         a run whose panic is a failure
+//	Prompt        the driver of scripts, without faults
 //	First         the first violation of a run
 //	Detail        the text of a violation, with the stack of a panic
 //	ShortLayers   the layers of tobtest without its long run
