@@ -199,8 +199,19 @@ func (c *cluster) agree(counts map[string]int, ids ...process.ID) {
 		var seen map[string]int
 		require.NoError(c.t, c.at[id].Read(c.ctx, func(m *counter) { seen = maps.Clone(m.counts) }), id)
 		require.Equal(c.t, counts, seen, id)
-		require.Equal(c.t, c.status(ids[0]).Sum, c.status(id).Sum, id)
 	}
+	// No Read waits for the replicas' own entries, such as the proposals for a floor, but the sum covers them.
+	c.Eventually(func() error {
+		first := c.status(ids[0])
+		for _, id := range ids[1:] {
+			s := c.status(id)
+			if s.Applied != first.Applied {
+				return fmt.Errorf("%v has applied %v, and %v has applied %v", ids[0], first.Applied, id, s.Applied)
+			}
+			require.Equal(c.t, first.Sum, s.Sum, id)
+		}
+		return nil
+	})
 }
 
 func (c *cluster) status(id process.ID) machine.Status {
