@@ -54,6 +54,10 @@ const (
 type outgoing struct {
 	links *Links
 	id    process.ID
+	// unflushed says that the peer is in Links.unflushed. It belongs to the event loop.
+	unflushed bool
+	// held says that no Flush has written to the peer since its last delayed packet. It belongs there too.
+	held bool
 	// wake has an element when the writer goroutine may have something to write.
 	wake chan struct{}
 	// heard has an element when the peer has greeted this process since the last attempt to dial it.
