@@ -200,13 +200,13 @@ func (c *cluster) agree(counts map[string]int, ids ...process.ID) {
 		require.NoError(c.t, c.at[id].Read(c.ctx, func(m *counter) { seen = maps.Clone(m.counts) }), id)
 		require.Equal(c.t, counts, seen, id)
 	}
-	// No Read waits for the replicas' own entries, such as the proposals for a floor, but the sum covers them.
+	// The sum also covers the replicas' own entries, such as proposals for a floor. No Read waits for those.
 	c.Eventually(func() error {
 		first := c.status(ids[0])
 		for _, id := range ids[1:] {
 			s := c.status(id)
 			if s.Applied != first.Applied {
-				return fmt.Errorf("%v has applied %v, and %v has applied %v", ids[0], first.Applied, id, s.Applied)
+				return fmt.Errorf("%v is at %v, and %v at %v", ids[0], first.Applied, id, s.Applied)
 			}
 			require.Equal(c.t, first.Sum, s.Sum, id)
 		}

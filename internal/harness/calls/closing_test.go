@@ -51,7 +51,7 @@ func TestCloseTakesConcurrentCalls(t *testing.T) {
 
 // elsewhere has the types that cannot be in openers, with the reason.
 var elsewhere = map[string]string{
-	"examples/pebbled.Store":              "its package has the test, because it needs a Go that Pebble knows",
+	"examples/pebbled.Store":              "its package has the test, which needs a Go that Pebble knows",
 	"internal/tooling/torture.Namespaces": "its Close changes the network of the machine",
 }
 

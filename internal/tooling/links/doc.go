@@ -2,7 +2,7 @@
 // network between distant places does. It also breaks them.
 //
 //	Implements   Links: relays on the loopback interface, each with a delay
-//	Used by      bench, bench/tables, bench/etcd and internal/tooling/torture; no package of bench is imported
+//	Used by      bench, bench/tables, bench/etcd and the torture; no package of bench is imported
 //	Requests     Add, AddShared, Limit, Carried, Busiest; Isolate, Cut, Delay; Abandon, Close
 //
 // Properties:

@@ -1,7 +1,7 @@
 // Package chapters is "Paxos step by step" without its browser. In each chapter a student breaks a simpler
 // protocol, and earns the one rule that mends it.
 //
-//	Uses      register, consensus and seasons for the parts; sim for hosts, disks and checkers; package scene
+//	Uses      register, consensus and seasons for the parts; sim for hosts, disks and checkers; scene
 //	Used by   teach/wasm, teach/wasm/chapters, teach/page
 //
 //	Chapter   a protocol, a task with its goals, and the words around them
