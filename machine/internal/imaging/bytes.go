@@ -73,8 +73,7 @@ type noter struct {
 }
 
 func newNoter(m reflect.Type) *noter {
-	stored, _ := byteUses.LoadOrStore(m, &byteUse{})
-	use, _ := stored.(*byteUse)
+	use := remembered(&byteUses, m, func(reflect.Type) *byteUse { return &byteUse{} })
 	n := &noter{seed: maphash.MakeSeed(), use: use}
 	n.repay = sync.OnceFunc(func() { use.lent.Add(-borrowed(n.copied)) })
 	return n
@@ -116,10 +115,6 @@ type taker struct {
 	large   map[extent]bool // The slices of the present value that are left to Write.
 	scratch []byte          // The copies of the others.
 	piece   []byte
-}
-
-func newTaker(w *bufio.Writer, seed maphash.Seed, direct bool) *taker {
-	return &taker{Writer: w, seed: seed, direct: direct, large: map[extent]bool{}}
 }
 
 // take is the plan of a slice of bytes.

@@ -35,13 +35,11 @@ type carrier struct {
 func carrierOf(t reflect.Type) (c carrier) {
 	works := succeeds(func() bool {
 		c = placeIn(t, 0)
-		if c.size == 0 {
-			return false
-		}
 		sample := bytes.Repeat([]byte{1}, timeBytes)
 		value := c.around(sample)
 		back, _ := pieceOf(value) // After an error, it differs from the sample.
-		return bytes.Equal(back, sample) && msgpack.Unmarshal(value, reflect.New(t).Interface()) == nil
+		into := reflect.New(t).Interface()
+		return c.size > 0 && bytes.Equal(back, sample) && msgpack.Unmarshal(value, into) == nil
 	})
 	if !works {
 		return carrier{}

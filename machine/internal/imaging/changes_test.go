@@ -195,7 +195,10 @@ func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	blocksTheWayBack(t, true)
 	blocksTheWayBack(t, "0")
 	blocksTheWayBack(t, []int{0})
+	blocksTheWayBack(t, [1]int{1})
+	blocksTheWayBack(t, [1]limits{{Old: 1}})
 	blocksTheWayBack(t, [2]int{0, 1})
+	blocksTheWayBack(t, [3]phase{2: 1})
 	blocksTheWayBack(t, [16]byte{15: 1})
 	blocksTheWayBack(t, uuid.UUID{15: 1})
 	blocksTheWayBack(t, *big.NewInt(10))
@@ -205,6 +208,8 @@ func TestAValueWithoutAFieldIsRefusedUnlessItIsZero(t *testing.T) {
 	blocksTheWayBack(t, &address{Street: "a"})
 	blocksTheWayBack(t, map[int]bool{0: false})
 	blocksTheWayBack(t, map[string]struct{}{"Admin": {}})
+	blocksTheWayBack(t, map[netip.Addr]struct{}{netip.MustParseAddr("192.168.0.1"): {}})
+	blocksTheWayBack(t, map[netip.Addr]bool{netip.MustParseAddr("10.0.0.1"): false})
 	blocksTheWayBack(t, in[map[string]int]{map[string]int{"a": 0, "b": 1}})
 	blocksTheWayBack(t, slog.LevelWarn)
 	blocksTheWayBack(t, netip.MustParsePrefix("10.0.0.0/8"))
@@ -318,7 +323,15 @@ func TestSomeTypesHaveTheSameImage(t *testing.T) {
 		assert.Equal(t, written(t, imaging.OfStruct(a)), written(t, imaging.OfStruct(b)))
 	}
 	same(&in[net.IP]{net.ParseIP("::12")}, &in[netip.Addr]{netip.MustParseAddr("58.58.49.50")})
-	same(&in[*big.Int]{big.NewInt(123456)}, &in[netip.AddrPort]{netip.MustParseAddrPort("49.50.51.52:13877")})
+	port := netip.MustParseAddrPort("49.50.51.52:13877")
+	same(&in[*big.Int]{big.NewInt(123456)}, &in[netip.AddrPort]{port})
+	sameMap := func(a, b func(io.Writer) error) {
+		t.Helper()
+		assert.Equal(t, written(t, a), written(t, b))
+	}
+	text := []byte("123456")
+	sameMap(imaging.OfMap(map[int][]byte{1: text}), imaging.OfMap(map[int]netip.AddrPort{1: port}))
+	sameMap(imaging.OfMap(map[int]in[*int]{1: {new(0)}}), imaging.OfMap(map[int]in[int]{1: {}}))
 }
 
 func TestATypeWithItsOwnEncodingMayBeRenamed(t *testing.T) {

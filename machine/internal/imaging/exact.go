@@ -109,7 +109,7 @@ func amended(v reflect.Value, notes []note) (exact reflect.Value, fits bool) {
 }
 
 // amendments returns those that turn what has come back into the original. There are none if a struct has
-// also lost other fields, because its methods then omit them on purpose.
+// also lost other fields, because its methods then omit them on purpose, or if they would change nothing.
 func (z *zones) amendments(was, back reflect.Value) (notes []note) {
 	parts := traitsOf(was.Type()).exactParts
 	if len(parts) == 0 || !isPlain(was.Type()) && isSame(was, back) {
@@ -123,19 +123,24 @@ func (z *zones) amendments(was, back reflect.Value) (notes []note) {
 	if isPlain(was.Type()) {
 		return notes
 	}
-	if exact, fits := amended(back, notes); !fits || parts[0].Name != "" && !isSame(was, exact) {
+	exact, fits := amended(back, notes)
+	if !fits || isSame(exact, back) || parts[0].Name != "" && !isSame(was, exact) {
 		return nil
 	}
 	return notes
 }
 
 // amendmentsOf returns those that a restore needs for a value.
-func (z *zones) amendmentsOf(v reflect.Value) (notes []note) {
+func (z *zones) amendmentsOf(v reflect.Value) []note {
 	v = addressable(v)
-	if back, err := z.keys.trip.of(site{Type: v.Type()}, v); err == nil {
-		notes = z.amendments(v, back)
+	back, err := z.keys.trip.of(site{Type: v.Type()}, v)
+	if err != nil {
+		z.lossy = true
+		return nil
 	}
-	return notes
+	emptied := back.IsZero() && !v.IsZero() // A pointer to it may be lost.
+	z.lossy = z.lossy || emptied || z.keys.encoded(back) != string(z.keys.trip.buffer.Bytes())
+	return z.amendments(v, back)
 }
 
 // amend sets a decoded value, unless its methods would not make that value of the result. The amendments are

@@ -1,9 +1,11 @@
 package imaging_test
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"crypto/sha3"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"hash"
 	"hash/fnv"
@@ -124,6 +126,47 @@ func TestAnAmendmentKeepsItsMomentAndItsType(t *testing.T) {
 	assert.Zero(t, balance().Cmp(back[1]))
 	opensAs(t, in[net.IP]{net.IP{10, 1, 0, 0}}, in[string]{"10.1.0.0"})
 	opensAs(t, in[celsius]{20.25}, in[*big.Rat]{big.NewRat(202, 10)})
+}
+
+// mail is read in lower case, and only with its sign.
+type mail string
+
+func (m mail) MarshalText() ([]byte, error) { return []byte(m), nil }
+
+func (m *mail) UnmarshalText(b []byte) error {
+	if !bytes.Contains(b, []byte("@")) {
+		return errors.New("no address")
+	}
+	*m = mail(bytes.ToLower(b))
+	return nil
+}
+
+func TestAnAmendedTypeIsStillTriedOut(t *testing.T) {
+	comesBack(t, in[[]mail]{[]mail{"Ann@a", "bob@b"}})
+	isRefused(t, in[[]mail]{[]mail{"Ann@a", "nobody"}}, "].V, a imaging_test.mail", "no address")
+	assert.Contains(t, written(t, imaging.OfMap(map[int]mail{1: "Ann@a"})).String(), "\x01\xc4\x05ann@a")
+}
+
+// decimal is written as the usual types for money are. Its zero comes back with a pointer to 0.
+type decimal struct{ digits *big.Int }
+
+func (d decimal) MarshalBinary() ([]byte, error)  { return d.GobEncode() }
+func (d *decimal) UnmarshalBinary(b []byte) error { return d.GobDecode(b) }
+
+func (d decimal) GobEncode() ([]byte, error) {
+	digits, err := d.digits.GobEncode()
+	return append([]byte{0}, digits...), err
+}
+
+func (d *decimal) GobDecode(b []byte) error {
+	d.digits = new(big.Int)
+	return d.digits.GobDecode(b[1:])
+}
+
+// Commit c6768a04 has written this image.
+func TestAnAmendmentThatChangesNothingIsLeftOut(t *testing.T) {
+	image := written(t, imaging.OfMap(map[int]decimal{1: {}}))
+	assert.Equal(t, "\x00\x01\x01\x01\xc4\x01\x00", image.String())
 }
 
 // Commit c6768a04 writes and hashes these entries.

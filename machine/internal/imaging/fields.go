@@ -179,10 +179,7 @@ func (l *layout) add(s slot) {
 	l.hasOptional = l.hasOptional || s.optional
 }
 
-func (l *layout) isTaken(s slot) bool {
-	_, taken := l.read[s.name]
-	return taken
-}
+func (l *layout) isTaken(s slot) bool { return l.read[s.name].owner != nil }
 
 // flatten adds the fields of an embedded struct. It declines if one of their names is taken, unless the
 // option inline forces it.

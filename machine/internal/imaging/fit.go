@@ -30,7 +30,6 @@ type fit struct {
 	name    []byte                  // The last name of a field.
 	unused  []string                // The items of the writer's lists of unused fields.
 	samples map[storedField]*sample // What the names without a field hold.
-	lost    []storedField           // The tables without a field.
 	cut     error                   // The first value that does not fit.
 	trusted bool                    // The writer had the present types, so no entry needs a second look.
 	unknown bool                    // A second look has failed, so it may have misread a name.
@@ -53,9 +52,7 @@ func (f *fit) decode(into reflect.Value, name string) error {
 	f.in.taken = f.in.taken[:0]
 	err := decodeInto(f.first, into.Addr().Interface())
 	f.unread.Reset(f.in.taken)
-	f.within = name
-	f.last = name
-	if !succeeds(func() bool { return f.value(f.typeOf(into.Type())) == nil }) {
+	if !succeeds(func() bool { return f.field(name, f.typeOf(into.Type())) == nil }) {
 		f.unknown = true
 	}
 	if err != nil {

@@ -3,7 +3,6 @@ package imaging
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -26,6 +25,7 @@ type storedField struct {
 type sample struct {
 	first  []byte
 	varies bool // A type has only one zero. So of two values, such as nil and 0, one is a real value.
+	table  bool // The name has a table, which always has entries.
 }
 
 // fieldless reads a stored value that no field takes.
@@ -45,16 +45,18 @@ func (f *fit) fieldless(at storedField) error {
 	return err
 }
 
-// decoded reads a value without its type. That fails for a map whose keys are no strings.
+// decoded reads a value without its type. That fails for a map whose keys are bytes, lists or structs.
 func decoded(raw []byte) (value any, decodes bool) {
-	decodes = succeeds(func() bool { return msgpack.Unmarshal(raw, &value) == nil })
+	d := msgpack.NewDecoder(bytes.NewReader(raw))
+	d.SetMapDecoder(func(d *msgpack.Decoder) (any, error) { return d.DecodeUntypedMap() })
+	decodes = succeeds(func() bool { return d.Decode(&value) == nil })
 	return value, decodes
 }
 
 // withoutEmpties puts nil in place of each empty map or list within a decoded value.
 func withoutEmpties(value any) any {
 	switch v := value.(type) {
-	case map[string]any:
+	case map[any]any:
 		for name, field := range v {
 			v[name] = withoutEmpties(field)
 		}
@@ -78,7 +80,7 @@ type guess struct {
 // isZero reports whether the value under a name can be the zero of its type. Bytes and lists may be arrays,
 // a map may be a struct, and a number may write itself as text.
 func (g guess) isZero(name string, value any) bool {
-	if value == nil || slices.Contains(g.unused, name+encodingOf(reflect.ValueOf(value))) {
+	if value == nil || name != "" && slices.Contains(g.unused, name+encodingOf(reflect.ValueOf(value))) {
 		return true
 	}
 	switch v := value.(type) {
@@ -88,25 +90,27 @@ func (g guess) isZero(name string, value any) bool {
 		return len(bytes.Trim(v, "\x00")) == 0 || len(bytes.Trim(v, "0-")) == 0
 	case []any:
 		return len(v) != 1 && !slices.ContainsFunc(v, func(e any) bool { return !g.isZero("", e) })
-	case map[string]any:
-		isFilled := func(key string) bool { return !g.isZero(key, v[key]) }
-		return !g.mayBeSet(v) && !slices.ContainsFunc(slices.Collect(maps.Keys(v)), isFilled)
+	case map[any]any:
+		return g.isZeroStruct(v)
 	default:
 		return reflect.ValueOf(v).IsZero()
 	}
 }
 
-// mayBeSet reports whether a map has entries, whose values are all empty maps. In the state's struct, that
-// may also be a struct of maps, whose names then have capitals.
-func (g guess) mayBeSet(m map[string]any) bool {
-	mayBe := false
+// isZeroStruct reports whether a map can be the zero of a struct. One that has only empty maps is taken for a
+// set. In the state's struct, it may also be a struct of maps, whose names then have capitals.
+func (g guess) isZeroStruct(m map[any]any) bool {
+	mayBeSet, hasOthers := false, false
 	for key, value := range m {
-		if inner, isMap := value.(map[string]any); !isMap || len(inner) > 0 {
+		name, isName := key.(string)
+		if !isName || !g.isZero(name, value) {
 			return false
 		}
-		mayBe = mayBe || !g.inPlace || key == strings.ToLower(key)
+		inner, isMap := value.(map[any]any)
+		hasOthers = hasOthers || !isMap || len(inner) > 0
+		mayBeSet = mayBeSet || !g.inPlace || name == strings.ToLower(name)
 	}
-	return mayBe
+	return hasOthers || !mayBeSet
 }
 
 // holds reports whether the only value under a name in a state counts as lost. A list or a map of zeros does
@@ -121,7 +125,7 @@ func (f *fit) holds(state reflect.Type, at storedField, raw []byte) bool {
 		return true
 	}
 	switch withoutEmpties(value).(type) {
-	case []any, map[string]any:
+	case []any, map[any]any:
 		isNew := func(field slot) bool { return f.lacks(f.typeOf(at.of), field) }
 		return slices.ContainsFunc(layoutOf(at.of).stored, isNew)
 	default:
@@ -132,20 +136,16 @@ func (f *fit) holds(state reflect.Type, at storedField, raw []byte) bool {
 // checkNames refuses an image with lost values. Any struct may give up the field of another by its full name,
 // because a program cannot change the structs of other modules.
 func (f *fit) checkNames(of reflect.Type) error {
-	for at, s := range f.samples {
-		if !f.unknown && (s.varies || f.holds(of, at, s.first)) {
-			f.lost = append(f.lost, at)
-		}
-	}
 	var lost, names []string
-	for _, at := range f.lost {
+	for at, s := range f.samples {
+		holds := s.table || !f.unknown && (s.varies || f.holds(of, at, s.first))
 		full := at.of.String() + "." + at.name
 		declares := func(t reflect.Type) bool {
 			givenUp := layoutOf(t).givenUp
 			return slices.Contains(givenUp, full) || t == at.of && slices.Contains(givenUp, at.name)
 		}
 		// The encoder of a struct may write more than its fields.
-		if !reaches(of, declares) && !encodesItself(at.of) {
+		if holds && !reaches(of, declares) && !encodesItself(at.of) {
 			lost, names = append(lost, full), append(names, at.name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"reflect"
+	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
@@ -41,15 +42,27 @@ func (n *note) add(step string, part note) {
 	}
 }
 
-// encodeNotes returns the notes with their length, or nil if there is nothing to tell.
-func (t *table) encodeNotes() ([]byte, error) {
+func isSameNote(a, b note) bool {
+	sameZone := a.Zone == b.Zone || a.Zone != nil && b.Zone != nil && *a.Zone == *b.Zone
+	return a.Step == b.Step && sameZone && slices.EqualFunc(a.Within, b.Within, isSameNote)
+}
+
+// encodeNotes returns the notes with their length, or nil if there is nothing to tell. Lossy says that the
+// writer must still try out the values that their methods change, to check them and to get their bytes.
+func (t *table) encodeNotes(digest bool) (notes []byte, lossy bool, err error) {
+	if digest {
+		return nil, len(t.checker.changed) > 0, nil
+	}
 	times := newZones()
 	times.changed = t.checker.changed
+	for changed := range times.changed {
+		times.lossy = times.lossy || !isPlain(changed)
+	}
 	list := bytes.NewBuffer(append(make([]byte, lengthBytes), notesFormat))
 	e := newEncoder(list)
-	var last []byte
+	var last note
 	next := 0
-	err := t.at.try(func() error { // The encoding of a key may panic.
+	err = t.at.try(func() error { // The encoding of a key may panic.
 		for i, row := range t.order {
 			var found note
 			if t.checker.zoned || len(times.changed) > 0 {
@@ -62,28 +75,25 @@ func (t *table) encodeNotes() ([]byte, error) {
 			if found.isEmpty() {
 				continue
 			}
-			_ = e.EncodeInt(int64(i - next)) // A buffer never fails.
-			from := list.Len()
-			_ = e.Encode(new(found))
-			if encoded := list.Bytes()[from:]; bytes.Equal(encoded, last) {
-				list.Truncate(from)
-				list.WriteString(encodedNil)
-			} else {
-				last = encoded
+			var other *note
+			if !isSameNote(found, last) {
+				last = found
+				other = &last
 			}
+			_ = e.EncodeMulti(i-next, other) // A buffer never fails.
 			next = i + 1
 		}
 		return nil
 	})
 	if times.err != nil {
-		return nil, fmt.Errorf("machine: a snapshot cannot store %s: %w",
+		return nil, false, fmt.Errorf("machine: a snapshot cannot store %s: %w",
 			cmp.Or(times.failed, t.at.name), times.err)
 	}
 	if err != nil || next == 0 {
-		return nil, err
+		return nil, times.lossy, err
 	}
 	binary.BigEndian.PutUint64(list.Bytes(), uint64(list.Len()-lengthBytes))
-	return list.Bytes(), nil
+	return list.Bytes(), times.lossy, nil
 }
 
 // restoreNotes applies the notes to the entries, whose keys are in the order of the image.

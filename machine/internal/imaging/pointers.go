@@ -15,7 +15,6 @@ import (
 // These are values in MessagePack.
 const (
 	encodedNil = "\xc0"
-	emptyMap   = "\x80"
 	emptyBytes = "\xc4\x00"
 )
 

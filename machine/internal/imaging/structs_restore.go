@@ -119,7 +119,7 @@ func (f *fit) restoreAt(v reflect.Value, path []string) error {
 		}
 		at, known := layoutOf(v.Type()).read[step]
 		if !known {
-			f.lost = append(f.lost, storedField{v.Type(), step})
+			f.samples[storedField{v.Type(), step}] = &sample{table: true}
 			return skipTable(f.source)
 		}
 		name = at.at.name

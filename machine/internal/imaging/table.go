@@ -129,12 +129,9 @@ type sink struct {
 
 // write writes the image of a table that has passed its check.
 func (t *table) write(w sink) error {
-	var notes []byte
-	var err error
-	if !w.digest {
-		if notes, err = t.encodeNotes(); err != nil {
-			return err
-		}
+	notes, lossy, err := t.encodeNotes(w.digest)
+	if err != nil {
+		return err
 	}
 	key := site{t.of.Key(), "a key"}
 	writeKey := writerTo(w.Writer, key, w.digest, reflect.PointerTo(key.Type).NumMethod() > 0, nil)
@@ -142,7 +139,7 @@ func (t *table) write(w sink) error {
 	if err != nil {
 		return err
 	}
-	if err := t.writeEntries(w, writeKey); err != nil {
+	if err := t.writeEntries(w, writeKey, lossy); err != nil {
 		return err
 	}
 	_, _ = w.Write(trailer) // Flush repeats an error.
@@ -163,31 +160,27 @@ func (t *table) writeHead(w *bufio.Writer, writeKey write, notes []byte) (traile
 		return notes, e.EncodeMulti(0, msgpack.RawMessage{notesInTrailer, 0, mapFormat}, n)
 	}
 	carriers := (len(notes) + form.size - 1) / form.size
-	if err := e.EncodeMulti(0, msgpack.RawMessage{notesCarried, mapFormat}, carriers+n); err != nil {
-		return nil, err
-	}
+	_ = e.EncodeMulti(0, msgpack.RawMessage{notesCarried, mapFormat}, carriers+n) // Flush repeats an error.
 	key := shortest(t.keys, t.order)
 	for piece := range slices.Chunk(notes, form.size) {
 		if err := writeKey(key); err != nil {
 			return nil, err
 		}
-		if _, err := w.Write(form.around(piece)); err != nil {
-			return nil, err
-		}
+		_, _ = w.Write(form.around(piece))
 	}
 	return nil, nil
 }
 
-func (t *table) writeEntries(w sink, writeKey write) error {
+func (t *table) writeEntries(w sink, writeKey write, lossy bool) error {
 	c := t.checker
 	verify := c.doubts || c.compares
-	taken := newTaker(w.Writer, t.bytes.seed, !verify)
+	taken := &taker{Writer: w.Writer, seed: t.bytes.seed, direct: !verify, large: map[extent]bool{}}
 	if !c.compares || w.digest && reaches(t.at.Type, isOneWay) { // Its digest has the method's text.
 		c = nil
 	}
 	writeValue := writerTo(taken, t.at, w.digest, verify, c)
 	second := newCopier(false, nil)
-	second.lossy = len(t.checker.changed) > 0 // All releases write what the methods have made of a value.
+	second.lossy = lossy // All releases write what the methods have made of a value.
 	if t.bytes.shares {
 		second.bytes = taken.take
 	}

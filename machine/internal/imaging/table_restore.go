@@ -16,14 +16,13 @@ import (
 // unless it is nil, prepares each value before it is decoded.
 func (f *fit) restoreTable(m reflect.Value, name string, blank func(reflect.Value)) error {
 	const inNotes = "machine: the time zones and other notes in the snapshot of a %s: %w"
-	r := f.source
-	place, entries, err := readHead(r)
+	place, entries, err := readHead(f.source)
 	if err != nil {
 		return err
 	}
 	var notes []byte
 	if place == notesCarried {
-		if notes, entries, err = readCarriers(r, m.Type().Key(), entries); err != nil {
+		if notes, entries, err = readCarriers(f.source, m.Type().Key(), entries); err != nil {
 			return fmt.Errorf(inNotes, name, err)
 		}
 	}
@@ -47,7 +46,7 @@ func (f *fit) restoreTable(m reflect.Value, name string, blank func(reflect.Valu
 		}
 	}
 	if place == notesInTrailer {
-		notes, err = readTrailer(r)
+		notes, err = readTrailer(f.source)
 	}
 	if keys.Len() > 0 && err == nil {
 		err = f.restoreNotes(m, keys, notes)

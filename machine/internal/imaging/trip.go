@@ -33,7 +33,8 @@ func (p *planner) restored(at site, v reflect.Value) reflect.Value {
 
 // trip sends values through the library and back.
 type trip struct {
-	buffer bytes.Buffer
+	buffer bytes.Buffer // It keeps the bytes of the last value.
+	unread bytes.Reader
 	e      *msgpack.Encoder
 	d      *msgpack.Decoder
 }
@@ -45,12 +46,13 @@ func (t *trip) of(at site, v reflect.Value) (back reflect.Value, err error) {
 	t.buffer.Reset()
 	t.e.Reset(&t.buffer) // The option intern leaves a dictionary in both.
 	t.e.UseCompactInts(true)
-	t.d.Reset(&t.buffer)
 	back = reflect.New(at.Type).Elem()
 	return back, at.try(func() error {
 		if err := t.e.EncodeValue(v); err != nil {
 			return err
 		}
+		t.unread.Reset(t.buffer.Bytes())
+		t.d.Reset(&t.unread)
 		return t.d.DecodeValue(back)
 	})
 }

@@ -11,8 +11,8 @@ import (
 //
 //   - The option omitempty leaves the field out. It is zero after a restore, while a field that the writer
 //     lacked gets its first value. The list has its name.
-//   - The field's type writes a zero that looks like a value, as slog.Level does. An earlier build may drop
-//     that zero. The list has the name, and then those bytes.
+//   - The field's type writes a zero that looks like a value, as slog.Level and [1]int do. An earlier
+//     build may drop that zero. The list has the name, and then those bytes.
 //
 // Any further note would change the bytes of states that earlier releases have written without it. Replicas
 // compare these bytes during an upgrade: in a Byzantine variant, and in a digest that is taken behind a
@@ -32,11 +32,11 @@ func (c *checker) noteUse(owner reflect.Type, f reflect.StructField, d plan) pla
 	u, isUnused := &use{item: cmp.Or(tagOf(f).Name, f.Name)}, isEmpty
 	options, _ := owner.FieldByName("_msgpack")
 	if !tagOf(f).HasOption("omitempty") && !tagOf(options).HasOption("omitempty") {
-		zero := misleadingZero(f.Type)
+		zero, read := misleadingZero(f.Type)
 		if zero == "" {
 			return d
 		}
-		u.item += zero
+		u.item += read
 		isUnused = func(v reflect.Value) bool { return v.IsZero() || encodingOf(v) == zero }
 	}
 	c.uses = append(c.uses, u)
@@ -47,33 +47,36 @@ func (c *checker) noteUse(owner reflect.Type, f reflect.StructField, d plan) pla
 	}
 }
 
-// misleadingZero returns the bytes that the methods of a type write for its zero, unless they look like one.
-func misleadingZero(t reflect.Type) string {
-	var zero string
+// mayMislead reports whether a type has its own encoding, or is an array of one element or of such a type.
+func mayMislead(t reflect.Type) bool {
+	return encodesItself(t) || t.Kind() == reflect.Array && (t.Len() == 1 || mayMislead(t.Elem()))
+}
+
+// misleadingZero returns the bytes of the zero of such a type, unless they look like one. Read has them as a
+// restore writes them again without the type, which sorts the fields of a struct.
+func misleadingZero(t reflect.Type) (zero, read string) {
 	misleads := func() bool {
 		zero = encodingOf(reflect.Zero(t))
 		value, decodes := decoded([]byte(zero))
+		read = encodingOf(reflect.ValueOf(&value).Elem())
 		return decodes && !(guess{}).isZero("", value)
 	}
-	if !encodesItself(t) || !succeeds(misleads) {
-		return ""
+	if !mayMislead(t) || !succeeds(misleads) {
+		return "", ""
 	}
-	return zero
+	return zero, read
 }
 
 // unused returns the list for the values that the checker has seen.
-func (c *checker) unused() (list note) {
-	var items []string
+func (c *checker) unused() note {
+	var items []note
 	for _, u := range c.uses {
 		if u.met && !u.used {
-			items = append(items, u.item)
+			items = append(items, note{Step: u.item})
 		}
 	}
-	slices.Sort(items)
-	for _, item := range slices.Compact(items) {
-		list.Within = append(list.Within, note{Step: item})
-	}
-	return list
+	slices.SortFunc(items, func(a, b note) int { return cmp.Compare(a.Step, b.Step) })
+	return note{Within: slices.CompactFunc(items, isSameNote)}
 }
 
 // unusedIn returns the items that the note of an entry lists.

@@ -37,6 +37,7 @@ type zones struct {
 	made    map[zone]*time.Location
 	keys    *orderly
 	toUTC   bool // A time without an original goes to UTC.
+	lossy   bool // The writer must try out the changed values again, as encodeNotes describes.
 	err     error
 	failed  string // The innermost field that has caused err, if any.
 }
