@@ -23,11 +23,11 @@ func recordAll(h *hdrhistogram.Histogram, d time.Duration, times int) error {
 // PackHistogram returns each recorded value, as precisely as the histogram has it, and how often it was
 // recorded.
 func PackHistogram(h *hdrhistogram.Histogram) [][2]int64 {
+	used := hdrhistogram.NewPacked(h.LowestTrackableValue(), h.HighestTrackableValue(), int(h.SignificantFigures()))
+	used.MergeFrom(h) // It drops nothing, because the two have the same range.
 	var packed [][2]int64
-	for _, bar := range h.Distribution() {
-		if bar.Count > 0 {
-			packed = append(packed, [2]int64{bar.From, bar.Count})
-		}
+	for value, count := range used.ForEachBucket {
+		packed = append(packed, [2]int64{value, count})
 	}
 	return packed
 }

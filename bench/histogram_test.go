@@ -21,3 +21,14 @@ func TestHistogramPacks(t *testing.T) {
 		require.Error(t, UnpackHistogram(got, [][2]int64{bad}))
 	}
 }
+
+// A timeline packs a histogram for each slice and each load. A long latency lies behind some 15,000 empty
+// buckets, which must cost no memory.
+func TestPackingALongLatencyAllocatesNoMoreThanAShortOne(t *testing.T) {
+	allocations := func(latency time.Duration) float64 {
+		h := NewHistogram()
+		require.NoError(t, Record(h, latency))
+		return testing.AllocsPerRun(20, func() { PackHistogram(h) })
+	}
+	require.LessOrEqual(t, allocations(10*time.Second), allocations(time.Microsecond))
+}
