@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -41,7 +42,7 @@ func BenchmarkThroughput(b *testing.B) {
 	p1, _ := direct(b, func(*Config) {}, func(c *Config) {
 		c.Receive = func(_ process.ID, batch []retransmit.Packet) {
 			count.Add(uint64(len(batch)))
-			signal(progress)
+			wait.Wake(progress)
 		}
 	})
 	p := packet(1, 256)
@@ -68,7 +69,7 @@ func BenchmarkRoundTrip(b *testing.B) {
 	back := make(chan struct{}, 1)
 	var p2 atomic.Pointer[host]
 	p1, answering := direct(b, func(c *Config) {
-		c.Receive = func(process.ID, []retransmit.Packet) { signal(back) }
+		c.Receive = func(process.ID, []retransmit.Packet) { wait.Wake(back) }
 	}, func(c *Config) {
 		c.Receive = func(_ process.ID, batch []retransmit.Packet) {
 			p2.Load().Send(1, batch[0])

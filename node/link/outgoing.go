@@ -12,6 +12,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/wire"
 )
@@ -150,7 +151,7 @@ func (p *outgoing) rouse() {
 		p.parked = false
 		p.links.goroutines.Go(p.run)
 	} else {
-		signal(p.heard)
+		wait.Wake(p.heard)
 	}
 }
 
@@ -363,13 +364,5 @@ func untilEnd(conn net.Conn) error {
 		return errClosedByPeer
 	default:
 		return err
-	}
-}
-
-// signal puts an element into c, unless it has one.
-func signal(c chan<- struct{}) {
-	select {
-	case c <- struct{}{}:
-	default:
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/sending"
+	"paxon/internal/wait"
 	"paxon/retransmit"
 )
 
@@ -69,7 +70,7 @@ func (p *outgoing) writeQueued() {
 		}
 	}
 	p.write = handedOver
-	signal(p.wake)
+	wait.Wake(p.wake)
 }
 
 // encrypt replaces the frames that are being written by their ciphertext, unless they are too many bytes.

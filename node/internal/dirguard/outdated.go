@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"paxon/internal/report"
+	"paxon/internal/wait"
 	"paxon/node/internal/founding"
 	"paxon/node/link"
 	"paxon/node/storage"
@@ -102,10 +103,7 @@ func (g *Guard) tellSeen(to process.ID, i *link.Introduction) {
 	i.Lot = g.Storage.Start().Lot
 	i.Seen = link.Start(last)
 	i.Durable = link.Mark(g.Storage.MarkOf(to))
-	select {
-	case g.toldMark <- struct{}{}:
-	default:
-	}
+	wait.Wake(g.toldMark)
 }
 
 // saveMarks stores the marks of the peers, unless dir has become another directory.
