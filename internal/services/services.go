@@ -4,6 +4,7 @@ import (
 	"paxon/internal/inquiry"
 	"paxon/internal/lasting"
 	"paxon/internal/logqueue"
+	"paxon/tob"
 )
 
 // Set belongs to one start of a process. Each service is safe for concurrent use.
@@ -11,4 +12,6 @@ type Set struct {
 	Lines     *logqueue.Queue // The lines that wait for the log.
 	Warnings  *lasting.Board  // The warnings that still hold.
 	Inquiries *inquiry.Desk   // Asks the peers for their status, and answers them.
+	// ErrorOf returns what Broadcast returns for the outcome of a payload of that size. Only a Node has it.
+	ErrorOf func(o tob.Outcome, size int) error
 }

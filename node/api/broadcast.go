@@ -139,7 +139,7 @@ func (h *handler) deliver(
 		select {
 		case o := <-ended:
 			if o.Status != tob.Full {
-				return o.Position, h.node.ErrorOf(o, len(m.Payload))
+				return o.Position, h.services.ErrorOf(o, len(m.Payload))
 			}
 			if err := h.resubmit(ctx, m, s, done); err != nil {
 				return tob.Position{}, errGap(m.Sequence)
