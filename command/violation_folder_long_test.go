@@ -45,7 +45,7 @@ func TestWhy(t *testing.T) {
 			readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))
 			require.NoError(t, err)
 			require.Regexp(t, expected, strings.Join(strings.Fields(string(readme)), " "))
-			s, v, err := replay.In(nil).Read(filepath.Join(dir, "schedule.json"))
+			s, v, err := replay.Read(filepath.Join(dir, "schedule.json"))
 			require.NoError(t, err)
 			shown := s.Play(v, nil).Violation
 			require.Contains(t, string(readme),

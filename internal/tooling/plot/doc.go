@@ -3,7 +3,7 @@
 //	Implements   Picture: lines with markers, or grouped bars, over linear or logarithmic axes;
 //	             Sheet: a grid of small timelines
 //	Uses         gonum.org/v1/plot
-//	Requests     Picture.SVG, Picture.PNG, Picture.PDF, Picture.CSV, Save, Style.Save, Style.SaveSheet
+//	Requests     Picture.CSV, Style.Save, Style.SaveSheet, Style.SaveScores
 //	Indications  the bytes; a *PictureError that says which part of a picture cannot be drawn
 //
 // Properties:
