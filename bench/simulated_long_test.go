@@ -30,7 +30,6 @@ type recordedRun struct {
 
 // These runs keep within less than the bounds of docs/simulated-benchmarks.md. The costs are the defaults.
 // The times are those of the real run, because a run within the first window of instances is slower.
-// Emulated links interleave even short writes, so on nearly full ones the model is a few percent faster.
 func TestPredictionsMatchRecordedRuns(t *testing.T) {
 	file, err := os.Open("testdata/recorded/runs.ndjson")
 	require.NoError(t, err)
@@ -56,7 +55,7 @@ func TestPredictionsMatchRecordedRuns(t *testing.T) {
 		rates, medians = append(rates, math.Abs(rate)), append(medians, math.Abs(median))
 	}
 	require.GreaterOrEqual(t, len(all), 24)
-	assertBounds(t, "rate", rates, 0.06, 0.15)
+	assertBounds(t, "rate", rates, 0.05, 0.15)
 	assertBounds(t, "median latency", medians, 0.05, 0.15)
 	apart := 0
 	for _, a := range all {

@@ -22,7 +22,7 @@
 // Each write leaves when the work before it is paid, and the next iteration begins when all is.
 //
 // The uplink and the downlink carry the pieces of their connections in turns, as package bandwidth does in
-// real time, but a short write passes whole. The disk runs one fsync at a time, for all records that wait.
+// real time. The disk runs one fsync at a time, for all records that were put during the one before.
 //
 // Config.Plain switches to the simpler host of the paper, and Config.Free to machines without costs.
 //

@@ -128,30 +128,24 @@ func (s *stream) wrap(bytes, piece, header int) {
 	s.packets[len(s.packets)-1].end = s.queued
 }
 
-// move gives the next piece a turn on both links, or all pieces of a short write.
+// move gives the next piece a turn on both links, unless one has its turn.
 func (s *stream) move() {
-	const shortWrite = 15000 // The first window of TCP, which enters the queue of a link all at once.
-	m, left := s.from, s.written-s.passed
+	m, piece := s.from, s.written-s.passed
 	rate := m.cluster.config.Bandwidth
 	if rate == 0 {
-		s.pass(left)
+		s.pass(piece)
 		return
 	}
-	if s.booked > s.passed {
+	if piece == 0 || s.booked > s.passed {
 		return
 	}
-	if left > shortWrite || m.cluster.config.Plain != nil {
-		left = min(left, rate.Piece())
-	}
-	s.booked += left
-	for ; left > 0; left -= rate.Piece() {
-		piece := min(left, rate.Piece())
-		now, takes := m.Now(), rate.Time(piece)
-		m.world.At(max(m.uplink.book(now, takes), s.to.downlink.book(now, takes))-now, func() {
-			s.pass(piece)
-			s.move()
-		})
-	}
+	piece = min(piece, rate.Piece())
+	s.booked += piece
+	now, takes := m.Now(), rate.Time(piece)
+	m.world.At(max(m.uplink.book(now, takes), s.to.downlink.book(now, takes))-now, func() {
+		s.pass(piece)
+		s.move()
+	})
 }
 
 // pass lets bytes that are through the links travel to the receiver.

@@ -116,13 +116,12 @@ func TestADecisionIsDelayed(t *testing.T) {
 	assert.Nil(t, m.stopDelay, "nothing waits, so no timer runs")
 }
 
-// On a slow link, a decision waits for the copy of the near follower alone, whichever number that one has.
-// Real processes behind a queue of the kernel take 12 ms here.
+// On a slow link, the copy of the near follower takes the first turn, whichever number that one has.
 func TestTheQuorumGetsItsCopyFirst(t *testing.T) {
-	const size, near, far = 4096, 10 * time.Millisecond, 40 * time.Millisecond
+	const size, near, far = 1000, 10 * time.Millisecond, 40 * time.Millisecond
 	for _, trips := range [][]time.Duration{{0, near, far}, {0, far, near}} {
 		config := configOf(t, "fall+spring")
-		config.Processes, config.Bandwidth, config.Fsync = 3, 20e6, false
+		config.Processes, config.Bandwidth, config.Fsync = 3, 4e6, false
 		config.RoundTrip = func(a, b int) time.Duration { return max(trips[a], trips[b]) }
 		c, err := Start(t.Context(), config, 200*time.Millisecond)
 		require.NoError(t, err)
