@@ -334,6 +334,15 @@ func TestSomeTypesHaveTheSameImage(t *testing.T) {
 	sameMap(imaging.OfMap(map[int]in[*int]{1: {new(0)}}), imaging.OfMap(map[int]in[int]{1: {}}))
 }
 
+// Only the array of bare times may have a zero that looks like a value, so only its zero is tried out.
+func TestTheZeroOfALongArrayIsNotTriedOutForEachImage(t *testing.T) {
+	const n = 1000
+	allocations := func(state any) float64 {
+		return testing.AllocsPerRun(3, func() { written(t, imaging.OfStruct(state)) })
+	}
+	assert.Less(t, allocations(&in[[n]time.Time]{}), allocations(&in[[n]in[time.Time]]{})+n/2)
+}
+
 func TestATypeWithItsOwnEncodingMayBeRenamed(t *testing.T) {
 	type renamed struct{ netip.Addr }
 	host := netip.MustParseAddr("10.0.0.1")

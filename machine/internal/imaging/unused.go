@@ -32,12 +32,12 @@ func (c *checker) noteUse(owner reflect.Type, f reflect.StructField, d plan) pla
 	u, isUnused := &use{item: cmp.Or(tagOf(f).Name, f.Name)}, isEmpty
 	options, _ := owner.FieldByName("_msgpack")
 	if !tagOf(f).HasOption("omitempty") && !tagOf(options).HasOption("omitempty") {
-		zero, read := misleadingZero(f.Type)
-		if zero == "" {
+		zero := remembered(&allZeros, f.Type, misleadingZero)
+		if zero == nil {
 			return d
 		}
-		u.item += read
-		isUnused = func(v reflect.Value) bool { return v.IsZero() || encodingOf(v) == zero }
+		u.item += zero.read
+		isUnused = func(v reflect.Value) bool { return v.IsZero() || encodingOf(v) == zero.written }
 	}
 	c.uses = append(c.uses, u)
 	return func(v reflect.Value) {
@@ -52,19 +52,21 @@ func mayMislead(t reflect.Type) bool {
 	return encodesItself(t) || t.Kind() == reflect.Array && (t.Len() == 1 || mayMislead(t.Elem()))
 }
 
-// misleadingZero returns the bytes of the zero of such a type, unless they look like one. Read has them as a
-// restore writes them again without the type, which sorts the fields of a struct.
-func misleadingZero(t reflect.Type) (zero, read string) {
+// zeroBytes are those of a zero. A restore writes them again without the type, which sorts a struct's fields.
+type zeroBytes struct{ written, read string }
+
+// misleadingZero returns the bytes of the zero of a type that may mislead, or nil if they look like a zero.
+func misleadingZero(t reflect.Type) (zero *zeroBytes) {
 	misleads := func() bool {
-		zero = encodingOf(reflect.Zero(t))
-		value, decodes := decoded([]byte(zero))
-		read = encodingOf(reflect.ValueOf(&value).Elem())
+		written := encodingOf(reflect.Zero(t))
+		value, decodes := decoded([]byte(written))
+		zero = &zeroBytes{written, encodingOf(reflect.ValueOf(&value).Elem())}
 		return decodes && !(guess{}).isZero("", value)
 	}
 	if !mayMislead(t) || !succeeds(misleads) {
-		return "", ""
+		return nil
 	}
-	return zero, read
+	return zero
 }
 
 // unused returns the list for the values that the checker has seen.

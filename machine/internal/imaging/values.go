@@ -134,7 +134,7 @@ type traits struct {
 	timed        []slot // The stored fields that may hold a time.
 }
 
-var allTraits, allLayouts sync.Map //nolint:gochecknoglobals // Types never change.
+var allTraits, allLayouts, allZeros sync.Map //nolint:gochecknoglobals // Types never change.
 
 // remembered computes a fact about a type only once.
 func remembered[V any](known *sync.Map, t reflect.Type, compute func(reflect.Type) *V) *V {
