@@ -23,7 +23,8 @@ func recordAll(h *hdrhistogram.Histogram, d time.Duration, times int) error {
 // PackHistogram returns each recorded value, as precisely as the histogram has it, and how often it was
 // recorded.
 func PackHistogram(h *hdrhistogram.Histogram) [][2]int64 {
-	used := hdrhistogram.NewPacked(h.LowestTrackableValue(), h.HighestTrackableValue(), int(h.SignificantFigures()))
+	digits := int(h.SignificantFigures())
+	used := hdrhistogram.NewPacked(h.LowestTrackableValue(), h.HighestTrackableValue(), digits)
 	used.MergeFrom(h) // It drops nothing, because the two have the same range.
 	var packed [][2]int64
 	for value, count := range used.ForEachBucket {
