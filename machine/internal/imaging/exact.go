@@ -139,7 +139,7 @@ func (z *zones) amendmentsOf(v reflect.Value) []note {
 		return nil
 	}
 	emptied := back.IsZero() && !v.IsZero() // A pointer to it may be lost.
-	z.lossy = z.lossy || emptied || z.keys.encoded(back) != string(z.keys.trip.buffer.Bytes())
+	z.lossy = z.lossy || emptied || z.keys.encoded(back) != z.keys.trip.buffer.String()
 	return z.amendments(v, back)
 }
 

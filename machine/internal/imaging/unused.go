@@ -47,23 +47,23 @@ func (c *checker) noteUse(owner reflect.Type, f reflect.StructField, d plan) pla
 	}
 }
 
-// mayMislead reports whether a type has its own encoding, or is an array of one element or of such a type.
-func mayMislead(t reflect.Type) bool {
-	return encodesItself(t) || t.Kind() == reflect.Array && (t.Len() == 1 || mayMislead(t.Elem()))
-}
-
 // zeroBytes are those of a zero. A restore writes them again without the type, which sorts a struct's fields.
 type zeroBytes struct{ written, read string }
 
-// misleadingZero returns the bytes of the zero of a type that may mislead, or nil if they look like a zero.
+// misleadingZero returns the bytes of a type's zero if they look like a value, and otherwise nil.
 func misleadingZero(t reflect.Type) (zero *zeroBytes) {
+	inner := t
+	for inner.Kind() == reflect.Array && inner.Len() != 1 && !encodesItself(inner) {
+		inner = inner.Elem()
+	}
+	mayMislead := encodesItself(inner) || inner.Kind() == reflect.Array // One element looks like a slice.
 	misleads := func() bool {
 		written := encodingOf(reflect.Zero(t))
 		value, decodes := decoded([]byte(written))
 		zero = &zeroBytes{written, encodingOf(reflect.ValueOf(&value).Elem())}
 		return decodes && !(guess{}).isZero("", value)
 	}
-	if !mayMislead(t) || !succeeds(misleads) {
+	if !mayMislead || !succeeds(misleads) {
 		return nil
 	}
 	return zero
