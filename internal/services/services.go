@@ -13,5 +13,6 @@ type Set struct {
 	Warnings  *lasting.Board  // The warnings that still hold.
 	Inquiries *inquiry.Desk   // Asks the peers for their status, and answers them.
 	// ErrorOf returns what Broadcast returns for the outcome of a payload of that size. Only a Node has it.
+	// It panics for Pending and Full, which end no broadcast.
 	ErrorOf func(o tob.Outcome, size int) error
 }

@@ -117,6 +117,7 @@ func TestADecisionIsDelayed(t *testing.T) {
 }
 
 // On a slow link, the copy of the near follower takes the first turn, whichever number that one has.
+// The message fits into one piece, because the pieces of longer ones take turns.
 func TestTheQuorumGetsItsCopyFirst(t *testing.T) {
 	const size, near, far = 1000, 10 * time.Millisecond, 40 * time.Millisecond
 	for _, trips := range [][]time.Duration{{0, near, far}, {0, far, near}} {

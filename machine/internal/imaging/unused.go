@@ -47,7 +47,7 @@ func (c *checker) noteUse(owner reflect.Type, f reflect.StructField, d plan) pla
 	}
 }
 
-// zeroBytes are those of a zero. A restore writes them again without the type, which sorts a struct's fields.
+// zeroBytes are a zero as it is written, and as a restore encodes it again after reading it without its type.
 type zeroBytes struct{ written, read string }
 
 // misleadingZero returns the bytes of a type's zero if they look like a value, and otherwise nil.
@@ -56,11 +56,11 @@ func misleadingZero(t reflect.Type) (zero *zeroBytes) {
 	for inner.Kind() == reflect.Array && inner.Len() != 1 && !encodesItself(inner) {
 		inner = inner.Elem()
 	}
-	mayMislead := encodesItself(inner) || inner.Kind() == reflect.Array // One element looks like a slice.
+	mayMislead := encodesItself(inner) || inner.Kind() == reflect.Array // [1]int{} looks like []int{0}.
 	misleads := func() bool {
-		written := encodingOf(reflect.Zero(t))
-		value, decodes := decoded([]byte(written))
-		zero = &zeroBytes{written, encodingOf(reflect.ValueOf(&value).Elem())}
+		zero = &zeroBytes{written: encodingOf(reflect.Zero(t))}
+		value, decodes := decoded([]byte(zero.written))
+		zero.read = encodingOf(reflect.ValueOf(&value).Elem())
 		return decodes && !(guess{}).isZero("", value)
 	}
 	if !mayMislead || !succeeds(misleads) {
