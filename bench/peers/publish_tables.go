@@ -205,7 +205,7 @@ func headline(r bench.Report) string {
 		}
 	}
 	return byLoad(shown, columns...) + fmt.Sprintf(
-		"\nOf the run's %d loads, the row %q is Paxon's worst beside etcd/raft.\n", len(loads), worst)
+		"\nOf the run's %d loads, Paxon does worst beside etcd/raft with %s in flight.\n", len(loads), worst)
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.

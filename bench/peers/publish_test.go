@@ -64,7 +64,7 @@ func TestHeadline(t *testing.T) {
 | 8,192 | 1,220,000 | 2.00 | 175000.00 | 87500.00 |
 | 64 | 700 | 0.50 | not run | not run |
 
-Of the run's 3 loads, the row "64" is Paxon's worst beside etcd/raft.
+Of the run's 3 loads, Paxon does worst beside etcd/raft with 64 in flight.
 `, headline(r))
 	assert.Contains(t, details(r), "other machines stole 4.2 % of the processor time")
 	for _, row := range []string{
