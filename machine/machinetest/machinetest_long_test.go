@@ -31,12 +31,16 @@ func TestRunsWithEditsFindAStateThatLeaves(t *testing.T) {
 	c.Edits = sim.DefaultEdits
 	blind := rig.Change{Parts: func(r *rig.Replica, _ *rig.Parts) { r.Part().TOB().Editing.HasState = nil }}
 	for seed := uint64(2); seed < 6000; seed += 3 {
-		if v := machinetest.Hunt(c, blind, seed, nil).Violation; v != nil {
-			t.Log(seed, v.Detail)
-			require.Equal(t, machinetest.Progress, v.Property)
-			require.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation)
+		v := machinetest.Hunt(c, blind, seed, nil).Violation
+		if v == nil {
+			continue
+		}
+		t.Log(seed, v.Detail)
+		require.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation)
+		if v.Property == machinetest.Progress {
 			return
 		}
+		require.Equal(t, sim.InTheEnd, v.Property, "an edit may stall first, as its newcomer gets no state")
 	}
 	require.Fail(t, "no run has lost the state")
 }
