@@ -54,9 +54,9 @@ func TestScheduleHasTheEdits(t *testing.T) {
 // The shortest schedule keeps the edit that shows the flaw, and a session sees the same violation.
 func TestMinimalWithEdits(t *testing.T) {
 	flaw, recorded, _ := broken(t, "released-early")
-	s, _, err := recorded.Minimal(flaw.Variant, 300, nil)
+	s, _, err := recorded.Minimal(flaw.Variant, 1000, nil)
 	require.NoError(t, err)
-	require.Less(t, len(s.Interventions), 15)
+	require.Less(t, len(s.Interventions), 14)
 	require.Less(t, s.Spares, recorded.Spares)
 	require.Equal(t, sim.Free, s.Play(flaw.Variant, nil).Violation.Property)
 	require.Equal(t, sim.Free, s.Open(flaw.Variant, nil).Finish().Violation.Property)
