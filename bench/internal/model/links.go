@@ -1,7 +1,6 @@
 package model
 
 import (
-	"slices"
 	"time"
 
 	"paxon/internal/sending"
@@ -12,17 +11,18 @@ import (
 // stream is one direction of a connection. It counts bytes from its beginning, and a packet is through a
 // stage once the count of that stage has reached its end.
 type stream struct {
-	from, to *machine
-	delay    time.Duration
-	packets  []framed // Sent, and not read yet.
+	from, to  *machine
+	delay     time.Duration
+	packets   []framed // Sent, and not read yet.
+	unflushed bool     // The machine will flush it in this iteration.
 
 	queued   int // By the sender.
 	flushed  int // Of these, the sender has begun to write so many,
 	written  int // and has written so many.
-	booked   int // Have their turns on the links.
 	passed   int // Through both links.
 	arrived  int
 	read     int
+	moving   bool          // A piece is on the links.
 	nextTell time.Duration // From then on, the receiver hears again of the packet that is incomplete.
 }
 
@@ -65,7 +65,8 @@ func (m *machine) Send(to process.ID, p retransmit.Packet) {
 		s.flush()
 	}
 	switch delayed := m.delays.Sent(to, p.Body); {
-	case !delayed && !slices.Contains(m.unflushed, s):
+	case !delayed && !s.unflushed:
+		s.unflushed = true
 		m.unflushed = append(m.unflushed, s)
 	case delayed && m.stopDelay == nil:
 		m.stopDelay = m.After(m.spent+sending.MaxDelay, m.flushDelayed)
@@ -136,14 +137,15 @@ func (s *stream) move() {
 		s.pass(piece)
 		return
 	}
-	if piece == 0 || s.booked > s.passed {
+	if piece == 0 || s.moving {
 		return
 	}
 	piece = min(piece, rate.Piece())
-	s.booked += piece
+	s.moving = true
 	now, takes := m.Now(), rate.Time(piece)
 	m.world.At(max(m.uplink.book(now, takes), s.to.downlink.book(now, takes))-now, func() {
 		s.pass(piece)
+		s.moving = false
 		s.move()
 	})
 }

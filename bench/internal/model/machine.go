@@ -222,6 +222,7 @@ func (m *machine) launch() {
 	lags := m.delays.Lags
 	slices.SortStableFunc(m.unflushed, func(a, b *stream) int { return lags[a.to.id] - lags[b.to.id] })
 	for _, s := range m.unflushed {
+		s.unflushed = false
 		s.flush()
 	}
 	m.unflushed = m.unflushed[:0]
