@@ -191,7 +191,7 @@ func listenFor(t *testing.T, config *tls.Config, report func(string)) (address s
 func serveCluster(t *testing.T, name string) (address string) {
 	t.Helper()
 	n, err := node.Open(node.Config{
-		Cluster: name, Process: 1, Dir: t.TempDir(), Slog: slog.New(slog.DiscardHandler),
+		Cluster: name, Process: 1, Dir: t.TempDir(), Slog: slog.New(slog.DiscardHandler), AutoInit: true,
 		Peers: map[process.ID]string{1: "127.0.0.1:0"},
 	})
 	require.NoError(t, err)

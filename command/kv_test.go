@@ -169,6 +169,12 @@ func TestKVLocal(t *testing.T) {
 	r := paxon(t, "", "kv", "--dir", dir, "--processes", "5")
 	assert.Equal(t, shell.StatusUsage, r.status)
 	assert.Contains(t, r.stderr, "belongs to 3 processes")
+
+	for _, id := range []string{"1", "2", "3"} {
+		require.NoError(t, os.Rename(filepath.Join(dir, id), filepath.Join(dir, id+".away")))
+	}
+	r = paxon(t, "", "kv", "--dir", dir, "--port", fmt.Sprint(port))
+	assert.Contains(t, r.stderr, "the storage of no process", "an empty store must not begin")
 }
 
 // An earlier release wrote no engine into the kv.json of a store of registers.
@@ -201,6 +207,8 @@ func TestOnlyANewLocalStoreIsOrdered(t *testing.T) {
 	assert.Contains(t, info, "# Ordered")
 
 	old := t.TempDir()
+	_, err = mset(old, "--engine", "registers")
+	require.ErrorContains(t, err, "CROSSSLOT")
 	remembered := fmt.Appendf(nil, `{"links":[%q]}`, addresses[1])
 	require.NoError(t, os.WriteFile(filepath.Join(old, "kv.json"), remembered, 0o600))
 	_, err = mset(old)

@@ -30,7 +30,7 @@ func TestTheOperatorsCommandsReachAMachine(t *testing.T) {
 	links, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	r, err := machine.Open(machine.Config{Node: node.Config{
-		Cluster: "mine", Process: 1, Dir: t.TempDir(), Log: "error", Listener: links,
+		Cluster: "mine", Process: 1, Dir: t.TempDir(), Log: "error", Listener: links, AutoInit: true,
 		Peers: map[process.ID]string{1: links.Addr().String()},
 	}}, stateless{})
 	require.NoError(t, err)

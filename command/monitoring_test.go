@@ -78,7 +78,7 @@ func deploy(t *testing.T) deployment {
 	store, err := host.Open(host.Config{
 		Cluster: "store", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
 		Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0", Log: "error", Fsync: new(false),
-		CommandTimeout: time.Minute, Engine: host.DefaultEngine,
+		CommandTimeout: time.Minute, Engine: host.DefaultEngine, AutoInit: true,
 	})
 	require.NoError(t, err)
 	keys := redistest.Dial(t, store.Clients().String())

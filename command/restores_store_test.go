@@ -50,7 +50,8 @@ func (e engine) found(
 	require.NoError(t, err)
 	peers := map[process.ID]string{1: addresses[0], 2: addresses[1]}
 	for _, id := range []process.ID{1, 2} {
-		s.add(host.Config{Cluster: name, Process: id, Peers: peers, Dir: prepare(founder{name, id, peers})})
+		dir := prepare(founder{name, id, peers})
+		s.add(host.Config{Cluster: name, Process: id, Peers: peers, Dir: dir, AutoInit: true})
 	}
 	return s
 }

@@ -20,7 +20,7 @@ import (
 func TestSendAfterItsClientIsForgotten(t *testing.T) {
 	config := node.Config{
 		Cluster: "test", Process: 1, Variant: "paxos", Dir: "p1", Listen: "127.0.0.1:0",
-		Peers: map[process.ID]string{1: "127.0.0.1:0"}, Options: new(nodecmd.SmallOptions()),
+		Peers: map[process.ID]string{1: "127.0.0.1:0"}, Options: new(nodecmd.SmallOptions()), AutoInit: true,
 	}
 	config.Storage.FS = vfs.NewMem()
 	n, err := node.Open(config)

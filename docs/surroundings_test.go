@@ -80,7 +80,9 @@ func TestAMachineGrowsOnSharedPorts(t *testing.T) {
 		return r, err
 	}
 	first, err := start(func(own string) node.Config {
-		return node.Config{Cluster: "c", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: own}}
+		return node.Config{
+			Cluster: "c", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: own}, AutoInit: true,
+		}
 	})
 	require.NoError(t, err)
 	_, err = first.Do(ctx, []byte("before"))

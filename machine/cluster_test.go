@@ -271,7 +271,7 @@ func alone(t *testing.T) machine.Config {
 	t.Helper()
 	c := node.Config{
 		Cluster: "alone", Process: 1, Dir: t.TempDir(),
-		Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "fatal",
+		Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "fatal", AutoInit: true,
 	}
 	c.Storage.SegmentBytes = 1 << 18
 	return machine.Config{Node: c}

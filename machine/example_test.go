@@ -48,6 +48,7 @@ func Example() {
 func countWords(ctx context.Context, dir string) error {
 	replica, err := machine.Open(machine.Config{Node: node.Config{
 		Cluster: "words", Process: 1, Dir: dir, Peers: map[process.ID]string{1: "127.0.0.1:0"},
+		AutoInit: true,
 	}}, wordCounts{})
 	if err != nil {
 		return err

@@ -201,7 +201,7 @@ func TestRivalsChangeALongValueOnThinLinks(t *testing.T) {
 			require.ErrorIs(t, c.TryStart(p+2), errors.ErrUnsupported)
 			r, err := node.OpenRegisters(node.RegistersConfig{
 				Cluster: "c", Process: p + 1, Dir: "r", Network: spare.Network, Storage: spare.Storage,
-				Log: "error", Peers: map[process.ID]string{1: "a:1", 2: "b:1", 3: "c:1"},
+				Log: "error", Peers: map[process.ID]string{1: "a:1", 2: "b:1", 3: "c:1"}, AutoInit: true,
 			})
 			require.NoError(t, err)
 			t.Cleanup(func() { require.NoError(t, r.Close()) })

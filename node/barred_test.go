@@ -22,6 +22,7 @@ func TestABarGivesTheStepsOfItsCase(t *testing.T) {
 		for _, released := range []string{"", `save both by "paxon backup", and choose one: `} {
 			c := node.Config{
 				Cluster: "c", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: "127.0.0.1:0"},
+				AutoInit: true,
 			}
 			reason := "node: p1 " + what + ` a second cluster "c" beside that of p2: ` + released + "refused"
 			content := fmt.Appendf(nil, `{"format":1,"reason":%q}`, reason)

@@ -2,13 +2,18 @@ package node_test
 
 import (
 	"bytes"
+	"context"
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/sirupsen/logrus"
+	logtest "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
@@ -38,7 +43,7 @@ func beyondLoopback(
 	emptied := false
 	config.Configure = func(id process.ID, c *node.Config) {
 		if emptied {
-			c.Network = outer{c.Network}
+			c.Network, c.AutoInit = outer{c.Network}, false
 		}
 		if emptied && change != nil {
 			change(id, c)
@@ -95,6 +100,32 @@ func TestInitDoesNotShortenTheListening(t *testing.T) {
 		require.NoError(t, c.Node(1).Init())
 		<-time.After(4 * time.Second)
 		require.ErrorContains(t, c.Node(1).Founding(), "it listens for 5s")
+		c.Broadcast(1, []byte("first"))
+	})
+}
+
+// The network of nodetest is a program's own, and says nothing about where its processes run.
+func TestFoundersWaitOnAnyNetwork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logger, lines := logtest.NewNullLogger()
+		first := true
+		c := unfounded(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.AutoInit, c.Logger = first, logger
+		}})
+		first = false
+		c.Start()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Millisecond)
+		defer cancel()
+		_, err := c.Node(1).Broadcast(ctx, []byte("early"))
+		require.ErrorIs(t, err, node.ErrNotSent)
+		require.ErrorContains(t, err, `run "paxon init"`)
+		require.True(t, slices.ContainsFunc(lines.AllEntries(), func(e *logrus.Entry) bool {
+			return strings.Contains(e.Message, `run "paxon init"`)
+		}), "a call without a deadline has only the log")
+
+		<-time.After(longWait)
+		require.True(t, c.Node(1).AwaitsInit())
+		require.NoError(t, c.Node(1).Init())
 		c.Broadcast(1, []byte("first"))
 	})
 }

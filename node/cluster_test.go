@@ -55,7 +55,7 @@ func newCluster(t testing.TB, n int, variant string, change func(c *Config)) *cl
 		config := Config{
 			Cluster: "test", Process: id, Variant: variant, Peers: peers,
 			Dir: filepath.Join(dir, id.String()), Listen: "127.0.0.1:0",
-			Options: &options, Logger: testLogger(),
+			Options: &options, Logger: testLogger(), AutoInit: true,
 		}
 		config.Storage.SegmentBytes = 4 << 20
 		if change != nil {

@@ -117,7 +117,7 @@ func TestMistakesInACompositionOfOnesOwn(t *testing.T) {
 	} {
 		config := Config{
 			Cluster: "test", Process: 1, Dir: "x", Composition: votes(t, 1, 1, 1),
-			Peers: map[process.ID]string{1: "a:1", 2: "a:2", 3: "a:3"},
+			Peers: map[process.ID]string{1: "a:1", 2: "a:2", 3: "a:3"}, AutoInit: true,
 		}
 		require.NoError(t, config.Check())
 		change(&config)

@@ -20,7 +20,7 @@ func ExampleOpenRegisters() {
 	defer func() { _ = os.RemoveAll(dir) }()
 	registers, err := node.OpenRegisters(node.RegistersConfig{
 		Cluster: "example", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
-		Dir: dir, Log: "error",
+		Dir: dir, Log: "error", AutoInit: true,
 	})
 	if err != nil {
 		panic(err)

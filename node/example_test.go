@@ -22,7 +22,7 @@ func Example() {
 	quiet := logrus.New()
 	quiet.SetLevel(logrus.ErrorLevel)
 	n, err := node.Open(node.Config{
-		Cluster: "example", Process: 1, Variant: "paxos", Dir: dir, Logger: quiet,
+		Cluster: "example", Process: 1, Variant: "paxos", Dir: dir, Logger: quiet, AutoInit: true,
 		Peers: map[process.ID]string{1: "127.0.0.1:0"},
 	})
 	if err != nil {

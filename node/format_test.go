@@ -29,7 +29,8 @@ func TestEarlierBuild(t *testing.T) {
 	} {
 		config := RegistersConfig{
 			Cluster: "test", Process: 1, Dir: t.TempDir(), Logger: testLogger(), Listen: "127.0.0.1:0",
-			Peers: map[process.ID]string{1: "127.0.0.1:1"},
+			Peers:    map[process.ID]string{1: "127.0.0.1:1"},
+			AutoInit: true,
 		}
 		id := storage.Identity{Cluster: "test", Process: 1, Variant: config.variant(), Records: form}
 		options := storage.Options{SegmentBytes: 1 << 20}
@@ -59,7 +60,8 @@ func TestEarlierBuild(t *testing.T) {
 func TestEarlierBuildIsReadable(t *testing.T) {
 	config := RegistersConfig{
 		Cluster: "test", Process: 1, Dir: t.TempDir(), Logger: testLogger(), Listen: "127.0.0.1:0",
-		Peers: map[process.ID]string{1: "127.0.0.1:1"},
+		Peers:    map[process.ID]string{1: "127.0.0.1:1"},
+		AutoInit: true,
 	}
 	id := storage.Identity{Cluster: "test", Process: 1, Variant: config.variant()}
 	old, err := storage.Open(config.Dir, id, storage.Options{})

@@ -22,8 +22,8 @@ import (
 
 // An empty directory cannot tell a first start from a lost disk. The charter keeps a founder from voting
 // while another one has its directory: see package founding. Founders that are all on empty directories wait
-// for a person: see Init. But that person may be wrong, and with AutoInit, or in a Go program on loopback,
-// nobody is asked. So these things also stand against a second cluster of the same name:
+// for a person: see Init. But that person may be wrong, and with AutoInit nobody is asked. So these things
+// also stand against a second cluster of the same name:
 //
 //   - No start happens below a volume that is not mounted: see Config.obstacle.
 //   - A founder with Joining asks those members first, and does not start if they know its number.
@@ -129,9 +129,9 @@ func (o offer) Offer() founding.Offer { return founding.Offer(o) }
 // person asks for that, as "paxon init" does. Never call it at each start: founders whose directories are
 // missing would then begin a second cluster.
 //
-// Founders on empty directories need Init if their links are beyond loopback or they have Config.AwaitInit,
-// unless they have Config.AutoInit. It does not wait: see AwaitFounding. The permission ends with this start
-// of the process. If the cluster is founded already, Init does nothing.
+// Founders on empty directories need Init, unless they have Config.AutoInit. It does not wait: see
+// AwaitFounding. The permission ends with this start of the process. If the cluster is founded already, Init
+// does nothing.
 //
 // Init fails at a process that joins. It also fails if a process that is no founder has called this one, and
 // could not check its directory, as with another secret. That caller may belong to the existing cluster.
@@ -161,6 +161,7 @@ func (r *running) AwaitFounding(ctx context.Context) error {
 	if !r.host.Founding.Waits() {
 		return nil
 	}
+	r.host.Founding.Awaited()
 	_, err := host.Await(ctx, r.host, r.host.Founding.Done())
 	if err != nil && r.Err() == nil {
 		return r.withFounding(err)

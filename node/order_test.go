@@ -349,6 +349,7 @@ func TestN7NoFalseAlarmAfterTruncationsNewcomersAndCrashes(t *testing.T) {
 func TestBarredHasFormat1(t *testing.T) {
 	c := node.Config{
 		Cluster: "c", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: "127.0.0.1:0"},
+		AutoInit: true,
 	}
 	require.NoError(t, os.WriteFile(filepath.Join(c.Dir, "barred.json"), []byte(`{"format":1,"reason":"",
 		"diverged":{"Process":1,"Majority":[2,3],"In":{"First":4,"Last":5},"Configuration":true}}`), 0o600))

@@ -158,7 +158,7 @@ func TestMistakesInMessagesOfOnesOwn(t *testing.T) {
 		"cannot encode node.toast: it is in the list twice: list each type once":   {toast{}, toast{}},
 	} {
 		config := Config{
-			Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
+			Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, AutoInit: true,
 			Dir: filepath.Join(t.TempDir(), "p1"), Composition: partying(t, func(*party) {}, messages...),
 		}
 		var mistake *ConfigError

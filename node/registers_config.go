@@ -38,8 +38,8 @@ type RegistersConfig struct {
 	// process and at least one member. A founder may set it once it has met all founders. It then keeps its
 	// vote on its directory, and gets none on an empty one.
 	Join bool
-	// AutoInit and AwaitInit are those of Config.
-	AutoInit, AwaitInit bool
+	// AutoInit is that of Config.
+	AutoInit bool
 	// Prepare and Accept are the quorums that the cluster begins with, by default majorities.
 	Prepare, Accept caspaxos.Quorums
 	// Log is the least severe logrus level that is logged, by default info.
@@ -92,7 +92,6 @@ func (c RegistersConfig) config() Config {
 		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
 		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses, Join: c.Join,
 		TrustedNetwork: c.TrustedNetwork, Storage: c.Storage, Stream: c.Stream, AutoInit: c.AutoInit,
-		AwaitInit: c.AwaitInit,
 	}
 }
 

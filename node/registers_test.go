@@ -61,7 +61,7 @@ func (c *registersCluster) open(ids ...process.ID) {
 		config := RegistersConfig{
 			Cluster: "test", Process: id, Dir: filepath.Join(c.dir, id.String()),
 			Peers: map[process.ID]string{id: c.relays[id].Address()}, Join: true,
-			Listen: "127.0.0.1:0", Logger: testLogger(),
+			Listen: "127.0.0.1:0", Logger: testLogger(), AutoInit: true,
 		}
 		for _, member := range c.members {
 			config.Peers[member] = c.relays[member].Address()

@@ -58,7 +58,8 @@ func TestABroadcastGivesItsRoomBackWithItsLastOutcome(t *testing.T) {
 func TestRestoredRegistersServeAndSurvive(t *testing.T) {
 	c := RegistersConfig{
 		Cluster: "test", Process: 1, Dir: "p1", Peers: map[process.ID]string{1: "127.0.0.1:0"},
-		Logger: testLogger(),
+		Logger:   testLogger(),
+		AutoInit: true,
 	}
 	c.Storage.FS, c.Storage.SegmentBytes = vfs.NewMem(), 1<<18
 	kept := backup.Item{Key: "kept", Version: 3, Value: []byte("old")}

@@ -294,7 +294,7 @@ func guardedOrdered(c node.Config) (*guarded, error) {
 func guardedRegisters(c node.Config) (*guarded, error) {
 	r, err := node.OpenRegisters(node.RegistersConfig{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join,
-		Storage: c.Storage, Logger: c.Logger, Network: c.Network,
+		Storage: c.Storage, Logger: c.Logger, Network: c.Network, AutoInit: true,
 	})
 	if err != nil {
 		return nil, err

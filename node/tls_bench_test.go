@@ -49,7 +49,9 @@ func leaderOfThree(b *testing.B, tls bool) *node.Node {
 	peers, ca := map[process.ID]string{1: addresses[0], 2: addresses[1], 3: addresses[2]}, securetest.New(b)
 	var all []*node.Node
 	for p := process.ID(1); p <= 3; p++ {
-		config := node.Config{Cluster: "red", Process: p, Peers: peers, Dir: b.TempDir(), Log: "error"}
+		config := node.Config{
+			Cluster: "red", Process: p, Peers: peers, Dir: b.TempDir(), Log: "error", AutoInit: true,
+		}
 		if tls {
 			config.TLS = ca.Process("red", p)
 		}

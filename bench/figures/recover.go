@@ -52,7 +52,7 @@ func (r *recovery) use(dir string, unforced bool, do func(*node.Node) error) err
 		l.CheckpointBatches = r.checkpoint
 	}
 	c := node.Config{
-		Cluster: "recovery", Process: 1, Variant: r.name(), Composition: r.variant,
+		Cluster: "recovery", Process: 1, Variant: r.name(), Composition: r.variant, AutoInit: true,
 		Dir:   filepath.Join(dir, "p1"),
 		Peers: map[process.ID]string{1: addresses[0]}, Options: &options, Log: logrus.ErrorLevel.String(),
 	}

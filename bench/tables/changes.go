@@ -61,7 +61,7 @@ func more(value []byte) []byte {
 func (c contender) openChanges(at node.Config) (member, error) {
 	r, err := node.OpenRegisters(node.RegistersConfig{
 		Cluster: at.Cluster, Process: at.Process, Dir: at.Dir, Peers: at.Peers, Listen: at.Listen,
-		Log: at.Log, Options: c.changes,
+		Log: at.Log, Options: c.changes, AutoInit: true,
 	})
 	a := c.adderAt(at.Process)
 	round := func(ctx context.Context) error {

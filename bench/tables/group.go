@@ -93,7 +93,7 @@ func (p Places) link(l *Links) (all []node.Config, err error) {
 		}
 		all = append(all, node.Config{
 			Cluster: "tables", Process: id, Dir: filepath.Join(p.Dir, id.String()), Listen: listen,
-			Peers: peers, Log: logrus.ErrorLevel.String(),
+			Peers: peers, Log: logrus.ErrorLevel.String(), AutoInit: true,
 		})
 	}
 	return all, err

@@ -5,7 +5,7 @@
 //	go build -o out/bin/ ./examples/scheduler
 //	S=out/bin/scheduler
 //	$S ledger 127.0.0.1:7440 &
-//	$S -version 1 -name a -listen 127.0.0.1:7441 & A=$!
+//	$S -version 1 -name a -listen 127.0.0.1:7441 -auto-init & A=$!
 //	$S -version 1 -name b -listen 127.0.0.1:7442 -join 127.0.0.1:7441 & B=$!
 //	$S -version 1 -name c -listen 127.0.0.1:7443 -join 127.0.0.1:7441 & C=$!
 //	sleep 3
@@ -15,8 +15,9 @@
 //	curl 127.0.0.1:7443/tasks
 //
 // Each process has one port: for its peers, its clients and its operator. Beyond loopback, that port needs
-// -secret and -token-file, or -trusted-network: see docs/security.md. A new founder then waits until you run
-// "paxon init --to http://ADDRESS" once. The data are in out/scheduler.
+// -secret and -token-file, or -trusted-network: see docs/security.md. The data are in out/scheduler.
+// The flag -auto-init is for a trial only: if the founder's directory is lost, an empty cluster begins.
+// Without it, a new founder waits until you run "paxon init --to http://ADDRESS" once.
 //
 //	go run ./cmd/paxon members list --to http://127.0.0.1:7442
 //

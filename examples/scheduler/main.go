@@ -27,7 +27,7 @@ type options struct {
 	name, listen, join, ledger, dir string
 	cluster                         string
 	secret, tokenFile               string
-	trusted                         bool
+	trusted, autoInit               bool
 	version                         uint
 }
 
@@ -43,6 +43,7 @@ func main() {
 	flag.StringVar(&o.secret, "secret", "", "the `file` of \"paxon secret\", for TLS between the processes")
 	flag.StringVar(&o.tokenFile, "token-file", "", "the `file` of the tokens that clients and joins need")
 	flag.BoolVar(&o.trusted, "trusted-network", false, "listen beyond loopback without credentials")
+	flag.BoolVar(&o.autoInit, "auto-init", false, "found without \"paxon init\", also if the data are lost")
 	flag.Parse()
 
 	signal.Ignore(syscall.SIGPIPE)
@@ -116,7 +117,7 @@ func (o options) node() node.Config {
 	c := node.Config{
 		Name: o.name, Slog: slog.With("self", o.name),
 		Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)),
-		TLS: secure.Files{Secret: o.secret}, APITokenFile: o.tokenFile,
+		TLS: secure.Files{Secret: o.secret}, APITokenFile: o.tokenFile, AutoInit: o.autoInit,
 	}
 	if o.trusted {
 		c.TrustedNetwork = []string{node.TrustLinks, node.TrustClients}

@@ -93,6 +93,8 @@ func (s *site) start(p int, flags ...string) {
 	}
 	if p > 0 {
 		command = append(command, "-join", s.addresses[0])
+	} else if executable != s.earlier { // The last release needs no such flag on loopback.
+		command = append(command, "-auto-init")
 	}
 	child, err := cluster.Spawn(append(command, flags...), dir+".log")
 	require.NoError(s.t, err)

@@ -16,7 +16,7 @@ func FuzzRequest(f *testing.F) {
 	free, err := ports.Free(1)
 	require.NoError(f, err)
 	peers := map[process.ID]string{1: free[0]}
-	config := node.Config{Cluster: "c", Process: 1, Dir: f.TempDir(), Peers: peers}
+	config := node.Config{Cluster: "c", Process: 1, Dir: f.TempDir(), Peers: peers, AutoInit: true}
 	_, err = Open(config, "paper", false)
 	require.ErrorContains(f, err, "expected memory or durable")
 	s, err := Open(config, Durable, false)

@@ -36,7 +36,7 @@ func open(t *testing.T, recovery generalized.Recovery) *cluster {
 	require.NoError(t, err)
 	c := &cluster{recovery: recovery, config: node.Config{
 		Cluster: "test", Dir: t.TempDir(), Log: "error",
-		Peers: map[process.ID]string{1: a[0], 2: a[1], 3: a[2]},
+		Peers: map[process.ID]string{1: a[0], 2: a[1], 3: a[2]}, AutoInit: true,
 	}}
 	c.config.Storage.Unforced = true
 	c.start(t)

@@ -38,6 +38,7 @@ func TestExposed(t *testing.T) {
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "error",
 				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0", Engine: engine,
 				RedisTLS: authority.Process("test", 1), RequirePassFile: passwords, CommandTimeout: patience,
+				AutoInit: true,
 			})
 			require.NoError(t, err)
 			defer func() { require.NoError(t, p.Close()) }()
@@ -94,7 +95,7 @@ func TestThePortForMetricsShowsTheTextOfAWarningOnlyForThePassword(t *testing.T)
 			p, err := host.Open(host.Config{
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "fatal",
 				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0",
-				RedisTLS: files, RequirePass: k.password, Engine: host.DefaultEngine,
+				RedisTLS: files, RequirePass: k.password, Engine: host.DefaultEngine, AutoInit: true,
 			})
 			require.NoError(t, err)
 			defer func() { require.NoError(t, p.Close()) }()
@@ -116,7 +117,7 @@ func TestThePortForMetricsSetsTheTimeBackForThePassword(t *testing.T) {
 	p, err := host.Open(host.Config{
 		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "fatal",
 		Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0",
-		Engine: host.OrderedEngine, RequirePass: "pass word",
+		Engine: host.OrderedEngine, RequirePass: "pass word", AutoInit: true,
 	})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, p.Close()) }()

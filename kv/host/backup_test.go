@@ -33,6 +33,7 @@ func founders(t *testing.T, cluster, engine string, n int) (all []host.Config) {
 			Cluster: cluster, Process: process.ID(i + 1), Peers: peers, Engine: engine, Log: "error",
 			Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", CommandTimeout: time.Minute,
 			Fsync: new(false), SplitCommands: engine != host.OrderedEngine, // So a large set is spread.
+			AutoInit: true,
 		})
 	}
 	return all

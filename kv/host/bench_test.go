@@ -43,7 +43,7 @@ func openThree(b *testing.B, engine string, split bool, redisTLS secure.Files) (
 		p, err := host.Open(host.Config{
 			Cluster: "test", Process: id, Peers: map[process.ID]string{1: links[0], 2: links[1], 3: links[2]},
 			Dir: b.TempDir(), Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: patience,
-			SplitCommands: split, RedisTLS: redisTLS,
+			SplitCommands: split, RedisTLS: redisTLS, AutoInit: true,
 		})
 		require.NoError(b, err)
 		b.Cleanup(func() { require.NoError(b, p.Close()) })

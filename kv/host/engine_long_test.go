@@ -27,7 +27,7 @@ func TestAStartWithoutAFolderLosesNothing(t *testing.T) {
 			require.NoError(t, err)
 			c := host.Config{
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "fatal",
-				Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: engine,
+				Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: engine, AutoInit: true,
 			}.Complete()
 			counts := func(want int) {
 				p, err := host.Open(c)

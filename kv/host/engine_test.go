@@ -17,7 +17,7 @@ func TestGeneralized(t *testing.T) {
 	require.NoError(t, err)
 	c := host.Config{
 		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "error",
-		Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: "generalized",
+		Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: "generalized", AutoInit: true,
 	}
 	for start := range int64(2) {
 		p, err := host.Open(c.Complete())

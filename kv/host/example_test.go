@@ -19,7 +19,7 @@ func Example() {
 	defer func() { _ = os.RemoveAll(dir) }()
 	p, err := host.Open(host.Config{
 		Cluster: "example", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
-		Dir: dir, Redis: "127.0.0.1:0", Engine: host.OrderedEngine, Log: "error",
+		Dir: dir, Redis: "127.0.0.1:0", Engine: host.OrderedEngine, Log: "error", AutoInit: true,
 	})
 	if err != nil {
 		panic(err)

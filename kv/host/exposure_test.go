@@ -20,7 +20,7 @@ func TestEachPortBeyondLoopbackNeedsACredentialOrTheWord(t *testing.T) {
 		for _, engine := range []string{host.DefaultEngine, host.OrderedEngine} {
 			c := host.Config{
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Engine: engine,
-				Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error",
+				Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error", AutoInit: true,
 			}
 			expose(&c)
 			_, err := host.Open(c)

@@ -23,7 +23,7 @@ func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *
 	log.SetOutput(io.Discard)
 	p, err := host.Open(host.Config{
 		Cluster: "test", Process: id, Peers: peers, Join: join, Logger: log, Engine: host.DefaultEngine,
-		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", SplitCommands: true,
+		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", SplitCommands: true, AutoInit: true,
 	})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, p.Close()) })
@@ -34,6 +34,7 @@ func TestRedisConnectionsIsTheLimit(t *testing.T) {
 	p, err := host.Open(host.Config{
 		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "error",
 		Dir: t.TempDir(), Redis: "127.0.0.1:0", RedisConnections: 7, Engine: host.DefaultEngine,
+		AutoInit: true,
 	})
 	require.NoError(t, err)
 	defer p.Close()

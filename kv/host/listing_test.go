@@ -15,7 +15,7 @@ func TestEachEngineShowsTheItemsOfAListing(t *testing.T) {
 	for _, name := range []string{DefaultEngine, OrderedEngine, "generalized"} {
 		p, err := Open(Config{
 			Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "error",
-			Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: name,
+			Dir: t.TempDir(), Redis: "127.0.0.1:0", Engine: name, AutoInit: true,
 		})
 		require.NoError(t, err)
 		t.Cleanup(func() { require.NoError(t, p.Close()) })

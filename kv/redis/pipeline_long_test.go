@@ -27,6 +27,7 @@ func TestPipelineOrderReplicated(t *testing.T) {
 	for id := range peers {
 		r, err := node.OpenRegisters(node.RegistersConfig{
 			Cluster: "test", Process: id, Dir: filepath.Join(dir, id.String()), Peers: peers, Logger: quiet(),
+			AutoInit: true,
 		})
 		require.NoError(t, err)
 		t.Cleanup(func() { require.NoError(t, r.Close()) })

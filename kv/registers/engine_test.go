@@ -66,6 +66,7 @@ func openProcesses(
 	for id := process.ID(1); id <= 3; id++ {
 		config := node.RegistersConfig{
 			Cluster: "test", Process: id, Dir: filepath.Join(dir, id.String()), Peers: peers, Logger: log,
+			AutoInit: true,
 		}
 		config.Storage.Unforced = unforced
 		if _, test := tb.(*testing.T); test {

@@ -22,7 +22,7 @@ func Example() {
 	defer func() { _ = os.RemoveAll(dir) }()
 	n, err := node.Open(node.Config{
 		Cluster: "example", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
-		Dir: dir, Log: "error",
+		Dir: dir, Log: "error", AutoInit: true,
 	})
 	if err != nil {
 		panic(err)

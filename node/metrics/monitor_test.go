@@ -236,7 +236,7 @@ func TestRegistersAreReadyWithAQuorum(t *testing.T) {
 	open := func(id process.ID) *node.Registers {
 		r, err := node.OpenRegisters(node.RegistersConfig{
 			Cluster: "not \xff text", Process: id, Dir: t.TempDir(), Log: "error",
-			Peers:   map[process.ID]string{1: addresses[0], 2: addresses[1], 3: addresses[2]},
+			Peers: map[process.ID]string{1: addresses[0], 2: addresses[1], 3: addresses[2]}, AutoInit: true,
 			Storage: storage.Options{SegmentBytes: 1 << 20},
 		})
 		require.NoError(t, err)

@@ -30,8 +30,8 @@ type Config struct {
 	Variant     string
 	Composition *seasons.Variant
 	// Configure is called, if it is set, before each start of a process, and may change its configuration.
-	// Each process has Options of its own. An application that writes files should do so on Storage.FS,
-	// outside the directory Dir: faults then affect them as well.
+	// Each process has AutoInit, and Options of its own. An application that writes files should do so on
+	// Storage.FS, outside the directory Dir: faults then affect them as well.
 	Configure func(id process.ID, c *node.Config)
 	// Open starts a process, by default node.Open. A test of a machine calls machine.Open here, and returns
 	// the Node of the replica. The cluster closes only that Node, so Open also registers a t.Cleanup that
@@ -85,7 +85,7 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 	config := node.Config{
 		Cluster: clusterName, Process: m.id, Variant: c.config.Variant, Composition: c.config.Composition,
 		Dir: m.id.String(), Peers: map[process.ID]string{}, Options: &options,
-		Network: endpoint{c.network, m.id},
+		Network: endpoint{c.network, m.id}, AutoInit: true,
 	}
 	for _, id := range append([]process.ID{m.id}, c.ids[:c.config.Processes]...) {
 		config.Peers[id] = Address(id)

@@ -26,7 +26,7 @@ func (c Config) open(of node.Config) (host, error) {
 	return c.OpenRegisters(node.RegistersConfig{
 		Cluster: of.Cluster, Process: of.Process, Dir: of.Dir, Codec: of.Codec, Peers: of.Peers,
 		Addresses: of.Addresses, Join: of.Join, Log: of.Log, Listen: of.Listen, TLS: of.TLS,
-		AutoInit: of.AutoInit, AwaitInit: of.AwaitInit,
+		AutoInit:  of.AutoInit,
 		LogFormat: of.LogFormat, Preset: of.Preset, Timeouts: of.Timeouts, Storage: of.Storage,
 		Logger: of.Logger, Network: of.Network, Stream: of.Stream, TrustedNetwork: of.TrustedNetwork,
 	})

@@ -122,6 +122,7 @@ func (s *wordSite) url(p int) string  { return "http://" + s.apiAddresses[p-1] }
 func (s *wordSite) configure(p int) (file string) {
 	text := fmt.Sprintf("cluster: %s\nprocess: %d\ndir: %q\napi: %q\npeers: {1: %q, 2: %q, 3: %q}\n",
 		s.name, p, s.data(p), s.apiAddresses[p-1], s.links[0], s.links[1], s.links[2])
+	text += "autoInit: true\n"
 	if p > 3 {
 		text += fmt.Sprintf("joinAs: %q\n", s.links[p-1])
 	}

@@ -67,6 +67,7 @@ node:
   process: %d
   dir: %q
   log: error
+  autoInit: true
   peers:
     1: %s
     2: %s

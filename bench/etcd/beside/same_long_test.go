@@ -103,6 +103,7 @@ func startPaxon(t *testing.T, dir string) (*server.Server, *grpc.ClientConn) {
 	require.NoError(t, err)
 	s, err := server.Open(server.Config{Node: node.Config{
 		Cluster: "same", Process: 1, Dir: dir, Log: "error", Peers: map[ids.ID]string{1: links[0]},
+		AutoInit: true,
 	}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })

@@ -69,7 +69,7 @@ func (o opening) node(self process.ID, addresses []string) node.Config {
 	options.Omega.Timeout, options.Omega.Failover = timeout, omega.ByHints
 	c := node.Config{
 		Cluster: name, Process: self, Variant: o.Contender.Variant, Peers: map[process.ID]string{},
-		Options: &options, Log: logrus.ErrorLevel.String(), RetainBytes: 32 << 20,
+		Options: &options, Log: logrus.ErrorLevel.String(), RetainBytes: 32 << 20, AutoInit: true,
 	}
 	c.Storage.Unforced = true
 	if o.Contender.Memory {

@@ -243,7 +243,7 @@ func (l *Local) configure(id int, peers []string) error {
 	c := launch.Config{
 		Cluster: l.name, Process: id, Variant: l.config.Variant, API: l.api[id-1], Disks: l.disks,
 		Memory: l.memory, Peers: map[int]string{}, Addresses: map[int]string{}, Join: id > l.config.Processes,
-		TrustedNetwork: l.placed, AutoInit: l.placed,
+		TrustedNetwork: l.placed, AutoInit: true,
 	}
 	if len(l.linked) > 0 {
 		c.Disks = l.linked[id]

@@ -152,7 +152,8 @@ func TestAStoreWithAPassword(t *testing.T) {
 	config := host.Config{
 		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
 		Redis: "127.0.0.1:0", RequirePass: "secret", Log: "error", CommandTimeout: time.Minute,
-		Engine: host.DefaultEngine,
+		Engine:   host.DefaultEngine,
+		AutoInit: true,
 	}
 	p, err := host.Open(config)
 	require.NoError(t, err)
@@ -249,7 +250,8 @@ func TestARefusedSnapshotIsNamed(t *testing.T) {
 	for _, after := range []int{0, 3 << 20} {
 		config := node.Config{
 			Cluster: "jobs", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
-			Log: "error",
+			Log:      "error",
+			AutoInit: true,
 		}
 		config.Storage.SegmentBytes = 1 << 18
 		r, err := machine.Open(machine.Config{Node: config}, refusing{after: after})

@@ -34,6 +34,7 @@ func TestACheckNamesTheDamagedSnapshot(t *testing.T) {
 	dir := t.TempDir()
 	r, err := machine.Open(machine.Config{Node: node.Config{
 		Cluster: "demo", Process: 1, Dir: dir, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "error",
+		AutoInit: true,
 	}}, zeros{})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, r.Close()) })

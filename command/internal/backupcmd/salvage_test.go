@@ -24,7 +24,7 @@ func storeConfig(t *testing.T, cluster, engine string) host.Config {
 	t.Helper()
 	return host.Config{
 		Cluster: cluster, Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
-		Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: time.Minute,
+		Redis: "127.0.0.1:0", Engine: engine, Log: "error", CommandTimeout: time.Minute, AutoInit: true,
 	}
 }
 
@@ -75,7 +75,8 @@ func TestTheDirectoryOfAReplicaLeadsToItsOwnBackup(t *testing.T) {
 	for _, snapshot := range []string{"", "x", "longer than the first bytes of a store"} {
 		config := node.Config{
 			Cluster: "words", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
-			Log: "error",
+			Log:      "error",
+			AutoInit: true,
 		}
 		r, err := machine.Open(machine.Config{Node: config}, words{snapshot})
 		require.NoError(t, err)

@@ -125,7 +125,7 @@ func TestTrustsNameADisconnectedProcess(t *testing.T) {
 func TestAStoreShowsItsStatusAtItsPortForClients(t *testing.T) {
 	p, err := host.Open(host.Config{
 		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
-		Redis: "127.0.0.1:0", RequirePass: "sesame", Log: "error", Engine: host.OrderedEngine,
+		Redis: "127.0.0.1:0", RequirePass: "sesame", Log: "error", Engine: host.OrderedEngine, AutoInit: true,
 	})
 	require.NoError(t, err)
 	defer p.Close()

@@ -58,10 +58,6 @@ func (o Init) Run(ctx context.Context, out io.Writer, note func(format string, a
 	if err != nil {
 		return err
 	}
-	if state.Problem == "" {
-		_, err := fmt.Fprintln(out, "the cluster is founded already, and ready")
-		return err
-	}
 	if err := Await(ctx, ask, state, note); err != nil {
 		return err
 	}

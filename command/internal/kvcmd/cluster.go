@@ -20,6 +20,7 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
+	"paxon/internal/dirs"
 	"paxon/internal/durable"
 	"paxon/internal/ports"
 	"paxon/internal/tooling/launch"
@@ -231,8 +232,25 @@ func (c Cluster) remember() (d directory, err error) {
 			Expected: fmt.Sprintf("--processes %d, or a new directory; to add one see %q", len(d.Links),
 				"paxon kv members --help"),
 		}}
+	case !c.hasStorage():
+		return d, &cluster.DirError{
+			Dir: c.Dir, Came: "has the kv.json of an earlier run, but the storage of no process",
+			Expected: "the directories of that run: put them back, or delete kv.json and the *.yaml " +
+				"files to begin an empty store",
+		}
 	}
 	return d, c.checkSplit(d)
+}
+
+// hasStorage reports whether any process has files. Without any, the processes would found an empty store.
+func (c Cluster) hasStorage() bool {
+	for id := 1; id <= c.Processes; id++ {
+		names, err := vfs.Default.List(c.path(id, ""))
+		if len(dirs.Contents(names)) > 0 || err != nil && !errors.Is(err, os.ErrNotExist) {
+			return true // The process reports what keeps it from reading.
+		}
+	}
+	return false
 }
 
 // checkSplit refuses to split commands with the engine that never needs it.

@@ -45,8 +45,8 @@ type configured struct {
 	checkExposure func() error
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
-	// run runs the process until ctx ends or the process stops. See node.Config.AwaitInit.
-	run func(ctx context.Context, log logqueue.Logger, awaitInit bool) error
+	// run runs the process until ctx ends or the process stops. With autoInit, a founder needs no "paxon init".
+	run func(ctx context.Context, log logqueue.Logger, autoInit bool) error
 }
 
 // loaded is a node.Loaded of either kind.
@@ -78,13 +78,11 @@ var errStdinEnded = errors.New("standard input has ended: this process ends with
 
 // Run runs a process until ctx ends or the process stops. Once the configuration is read, all output is in
 // the format of its log. A failure is then logged, and returned as a *cli.EndedError.
-//
-// A new founder waits for "paxon init", also on loopback.
 func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) error {
-	return run(ctx, p, from, stderr, true)
+	return run(ctx, p, from, stderr, false)
 }
 
-func run(ctx context.Context, p Process, from node.Source, stderr io.Writer, awaitInit bool) error {
+func run(ctx context.Context, p Process, from node.Source, stderr io.Writer, autoInit bool) error {
 	hangUps := make(chan os.Signal, 1)
 	signal.Notify(hangUps, syscall.SIGHUP) // Until the program exits, or a late one would kill it.
 	cli.SurviveClosedPipes()
@@ -120,7 +118,7 @@ func run(ctx context.Context, p Process, from node.Source, stderr io.Writer, awa
 			}
 		}
 	})
-	err = c.run(ctx, log, awaitInit)
+	err = c.run(ctx, log, autoInit)
 	if mistake, ok := errors.AsType[*node.ConfigError](err); ok {
 		err = c.blame(mistake)
 	}
@@ -181,7 +179,7 @@ func conclude(log logqueue.Logger, err error) error {
 }
 
 // RunUntilEnd is Run for a child of a command such as "paxon cluster". It also ends, as in a crash, at the
-// end of an input. On loopback it needs no "paxon init", because its parent makes the directories itself.
+// end of an input. It needs no "paxon init", because its parent makes the directories itself.
 func RunUntilEnd(ctx context.Context, p Process, from node.Source, input io.Reader, stderr io.Writer) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -189,7 +187,7 @@ func RunUntilEnd(ctx context.Context, p Process, from node.Source, input io.Read
 		_, _ = io.Copy(io.Discard, input) // What ends the input does not matter.
 		cancel(errStdinEnded)
 	}()
-	return run(ctx, p, from, stderr, false)
+	return run(ctx, p, from, stderr, true)
 }
 
 // await waits until ctx ends or the process has stopped. The error is errStdinEnded if nobody is left to

@@ -122,7 +122,7 @@ func (c *cluster) configuration(m *member) string {
 	text := &strings.Builder{}
 	say(text, "listen: %s\njournal: %q", m.clients, c.path(m, fmt.Sprintf(".%d.journal", m.starts)))
 	say(text, "%s  cluster: %s\n  process: %d\n  variant: %q", c.settings, clusterName, m.id, c.variant)
-	say(text, "  dir: %q\n  listen: %s\n  api: %s", c.path(m, ""), m.links, m.operators)
+	say(text, "  dir: %q\n  listen: %s\n  api: %s\n  autoInit: true", c.path(m, ""), m.links, m.operators)
 	if len(c.disks) > 0 {
 		say(text, "  disks:")
 	}

@@ -75,12 +75,15 @@ func (c cluster) configuration(p int) string {
 	return string(text)
 }
 
+// trial ends a new file.
+const trial = "  autoInit: true # For a trial only: if all directories are lost, an empty cluster begins.\n"
+
 // prepare writes the file of a process. A file that is there may have further keys at its end, and stays.
 func (c cluster) prepare(p int) error {
 	file, want := c.path(p, ".yaml"), c.configuration(p)
 	switch text, err := os.ReadFile(file); {
 	case errors.Is(err, fs.ErrNotExist):
-		return os.WriteFile(file, []byte(want), 0o600)
+		return os.WriteFile(file, []byte(want+trial), 0o600)
 	case err != nil:
 		return err
 	case !strings.HasPrefix(string(text), want):

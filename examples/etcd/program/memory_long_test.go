@@ -114,7 +114,7 @@ func capped(t *testing.T) (address string, peak func() int) {
 	c := local(t)
 	c.processes, c.variant = 1, catalog.Default
 	file := c.path(1, ".yaml")
-	require.NoError(t, os.WriteFile(file, []byte(c.configuration(1)), 0o600))
+	require.NoError(t, os.WriteFile(file, []byte(c.configuration(1)+trial), 0o600))
 	process := exec.Command(os.Args[0], "--config", file)
 	process.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off") // Those of the test must not count.
 	process.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}

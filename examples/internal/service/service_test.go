@@ -36,7 +36,8 @@ func parse(t *testing.T, keys string, flags ...string) (Arguments, error) {
 	t.Helper()
 	dir := t.TempDir()
 	file := filepath.Join(dir, "node.yaml")
-	text := "cluster: a\nprocess: 1\npeers: {1: '127.0.0.1:7101'}\nlog: error\ndir: " + dir + "/data\n" + keys
+	text := "cluster: a\nprocess: 1\npeers: {1: '127.0.0.1:7101'}\nlog: error\nautoInit: true\n" +
+		"dir: " + dir + "/data\n" + keys
 	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
 	return Parse(append(flags, file))
 }

@@ -85,7 +85,7 @@ func quiet() *logrus.Logger {
 func alone(t *testing.T) node.Config {
 	t.Helper()
 	return node.Config{
-		Cluster: name, Process: 1, Dir: filepath.Join(t.TempDir(), "p1"), Logger: quiet(),
+		Cluster: name, Process: 1, Dir: filepath.Join(t.TempDir(), "p1"), Logger: quiet(), AutoInit: true,
 		Peers: map[process.ID]string{1: anywhere}, Storage: storage.Options{SegmentBytes: 1 << 20},
 	}
 }
@@ -112,6 +112,7 @@ func closableRegisters(t *testing.T) func() error {
 	c := alone(t)
 	return must(node.OpenRegisters(node.RegistersConfig{
 		Cluster: name, Process: 1, Dir: c.Dir, Peers: c.Peers, Logger: c.Logger, Storage: c.Storage,
+		AutoInit: true,
 	})).Close
 }
 
@@ -222,7 +223,7 @@ func closableStore(t *testing.T) func() error {
 	c := alone(t)
 	return must(host.Open(host.Config{
 		Cluster: name, Process: 1, Dir: c.Dir, Peers: c.Peers, Logger: c.Logger,
-		Redis: anywhere, Metrics: anywhere, Engine: host.DefaultEngine,
+		Redis: anywhere, Metrics: anywhere, Engine: host.DefaultEngine, AutoInit: true,
 	})).Close
 }
 

@@ -39,9 +39,9 @@ type Host struct {
 	Founders []process.ID // In ascending order.
 	Liars    int          // How many processes may lie.
 	// Terms describes what the files of all founders must have in common. It is empty for a newcomer.
-	Terms                      string
-	Joins, AwaitInit, AutoInit bool // Those of the configuration.
-	BeyondLoopback             bool // Other machines can reach the links.
+	Terms           string
+	Joins, AutoInit bool // Those of the configuration.
+	BeyondLoopback  bool // Other machines can reach the links.
 
 	Log     logrus.FieldLogger
 	Storage *storage.Storage
@@ -67,6 +67,8 @@ type Host struct {
 type Founding struct {
 	Host
 	done chan struct{} // Closed in the phase founded.
+	// awaited wakes remind, when a call has begun to wait for the permission.
+	awaited chan struct{}
 	// restored says that the founder begins on a backup. It is set at a first start, and while waiting.
 	restored bool
 	// needsInit says that this founder makes no charter without a permission.
@@ -93,7 +95,7 @@ func Open(h Host) (*Founding, error) {
 		return nil, err
 	}
 	f := &Founding{
-		Host: h, done: make(chan struct{}),
+		Host: h, done: make(chan struct{}), awaited: make(chan struct{}, 1),
 		offers: map[process.ID]Offer{}, greeted: map[process.ID]greeting{}, callers: map[process.ID]error{},
 	}
 	if stored.Waits || h.Storage.Incarnation() == 1 {

@@ -39,7 +39,7 @@ func (f *Founding) move(from, to phase) (moved bool) {
 
 // begin enters the first phase of a start.
 func (f *Founding) begin(stored storage.Charter) {
-	f.needsInit = stored.Blank() && (f.BeyondLoopback || f.AwaitInit) && !f.AutoInit && !f.restored
+	f.needsInit = stored.Blank() && !f.AutoInit && !f.restored
 	switch {
 	case !stored.Waits:
 		f.enter(founded)

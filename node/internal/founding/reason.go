@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/internal/report"
+	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -19,10 +20,12 @@ const foundersManual = `see "Founders" in docs/members.md`
 func (f *Founding) remind() {
 	ticks := time.NewTicker(remindTime)
 	defer ticks.Stop()
-	logged := ""
+	logged, awaited := "", f.awaited
 	for {
 		select {
 		case <-ticks.C:
+		case <-awaited:
+			awaited = nil // Further calls must not make it repeat the offer.
 		case <-f.done:
 			return
 		case <-f.Stopped.Done():
@@ -33,6 +36,14 @@ func (f *Founding) remind() {
 			f.Log.Warn(reason)
 		}
 		_ = f.Do(f.Stopped, f.tellAll) // It fails only once the process has stopped.
+	}
+}
+
+// Awaited says that a call waits for the founding. If only a person can end that wait, the log tells the
+// remedy at once, because a call without a deadline returns no error. Any goroutine may call it.
+func (f *Founding) Awaited() {
+	if f.AwaitsInit() {
+		wait.Wake(f.awaited)
 	}
 }
 
@@ -52,8 +63,9 @@ func (f *Founding) Reason() string {
 	if fact != "" {
 		fact = "; besides, " + fact
 	}
-	return fmt.Sprintf("%s: if the cluster is new, run \"paxon init\" once, at one founder; otherwise stop "+
-		"%v, and look for the missing directories: correct dir or the mount%s: %s",
+	return fmt.Sprintf("%s: if the cluster is new, run \"paxon init\" once, at one founder, or call Init "+
+		"there (a test may set autoInit instead); otherwise stop %v, and look for the missing directories: "+
+		"correct dir or the mount%s: %s",
 		waits, f.Self, fact, foundersManual)
 }
 

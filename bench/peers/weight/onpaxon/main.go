@@ -33,7 +33,9 @@ func open(c store.Config) (store.Store, error) {
 	for i, address := range c.Peers {
 		peers[process.ID(i+1)] = address
 	}
-	config := node.Config{Cluster: "store", Process: process.ID(c.Index + 1), Dir: c.Dir, Peers: peers}
+	config := node.Config{
+		Cluster: "store", Process: process.ID(c.Index + 1), Dir: c.Dir, Peers: peers, AutoInit: true,
+	}
 	r, err := machine.Open(machine.Config{Node: config, FirstVersion: 1}, items{})
 	return replica{r}, err
 }
