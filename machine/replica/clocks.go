@@ -30,9 +30,6 @@ const (
 	clocklessIntervals = 2
 	// lastReading bounds the reading of a clock, so that no sum overflows.
 	lastReading = time.Duration(1<<63 - 1<<58)
-	// noClock is the reading of a replica without a clock. It is not 0, because c6768a04 does not begin
-	// the agreed time while a peer answers 0.
-	noClock = -1
 )
 
 // Clock is CLOCK. An answer repeats the question, and adds the reading of the sender's clock.
@@ -209,7 +206,8 @@ func (p *Part) onClock(q *peer, m Clock) {
 	asked := time.Duration(m.Asked)
 	switch {
 	case !m.Answers:
-		if m.Answers, m.Now = true, noClock; p.clocks.read != nil {
+		m.Answers, m.Now = true, 0
+		if p.clocks.read != nil {
 			m.Now = int64(p.clocks.read())
 		}
 		p.net.Send(q.id, m)

@@ -43,7 +43,7 @@ func TestPeersThatAreDownDelayTheTimeOnlyBriefly(t *testing.T) {
 func TestAMajorityWithoutClocksShortensTheWait(t *testing.T) {
 	w, answers := withClock()
 	answers(2, time.Hour)
-	answers(3, noClock)
+	answers(3, -1)
 	for range clocklessIntervals {
 		require.Zero(t, w.part.Clocks().Checked)
 		w.part.tickClocks()

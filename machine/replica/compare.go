@@ -51,22 +51,17 @@ func (e *DiffersError) Error() string {
 		e.Process, e.Peers, where, e.At, e.otherGo(), discardAdvice)
 }
 
-// otherGo begins the advice if another Go has built a peer, or may have. It is empty otherwise.
-func (e *DiffersError) otherGo() (advice string) {
-	const steps = `follow "A new Go" in docs/upgrade.md`
+// otherGo begins the advice if another Go has built a peer. It is empty otherwise.
+func (e *DiffersError) otherGo() string {
 	own := e.Go[e.Process]
 	for _, p := range e.Peers {
-		switch theirs := e.Go[p]; theirs {
-		case own:
-		case "":
-			advice = fmt.Sprintf("%v is built with %s, and the older build of %v does not tell its Go: "+
-				"if its metric paxon_build_info shows another one, %s; otherwise: ", e.Process, own, p, steps)
-		default:
+		if theirs := e.Go[p]; theirs != own && theirs != "" {
 			return fmt.Sprintf("%v is built with %s, but %v with %s, and a new Go can change the bytes of "+
-				"JSON, gzip or quoted text: %s; if that is not the cause: ", e.Process, own, p, theirs, steps)
+				`JSON, gzip or quoted text: follow "A new Go" in docs/upgrade.md; if that is not the cause: `,
+				e.Process, own, p, theirs)
 		}
 	}
-	return advice
+	return ""
 }
 
 // comparison is the state of comparing sums with one peer. Its numbers count entries.

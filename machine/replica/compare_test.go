@@ -86,6 +86,6 @@ func TestADifferenceNamesAnotherGo(t *testing.T) {
 		require.NotContains(t, text("go1.28.0", "go1.28.0"), "Go")
 		require.Regexp(t, `p3 is built with go1.28.0, but p2 with go1.27.5, and a new Go .* docs/upgrade.md`,
 			text("", "go1.27.5"))
-		require.Regexp(t, `build of p1 does not tell its Go: .* paxon_build_info`, text("", "go1.28.0"))
+		require.NotContains(t, text("", "go1.28.0"), "Go", "p1 has not greeted")
 	}
 }

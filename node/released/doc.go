@@ -75,6 +75,12 @@
 //	journaled   as ordered2; only lifetimes.journal has the lifetime of the key late
 //	segments    shared memory that p5 has used, and claimed for a backup; its headers name no boot
 //
+// Commit 78369956 has written:
+//
+//	twice      p1 to p3 of a broadcast after its second restore, and a backup of theirs in format 2
+//	floored    p1 to p3 of a restored store of ordered, with a floor, and origin.json in format 2
+//	ordered4   as ordered2; its commands have deadlines
+//
 // Most processes were killed. README.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

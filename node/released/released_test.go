@@ -1,6 +1,7 @@
 package released_test
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -27,6 +28,8 @@ const (
 	processes = 3
 	// restoredName is the name of the cluster in the archive restored. Its file cluster has it too.
 	restoredName = "released-restored-936932223029"
+	// twiceName is that of the archive twice.
+	twiceName = "released-restored-6e5c2070fd9a"
 )
 
 // message is a line of the file messages.
@@ -111,6 +114,7 @@ func TestBroadcast(t *testing.T) {
 		"shared":     {80, node.Config{Variant: "summer"}},
 		"amended":    {11, node.Config{}},
 		"restored":   {80, node.Config{Cluster: restoredName}},
+		"twice":      {120, node.Config{Cluster: twiceName}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			config := written.config
@@ -153,20 +157,22 @@ func requireDelivers(ctx context.Context, t *testing.T, n *node.Node, expected [
 
 // The backup of a released build has the first messages of the cluster that was restored from it.
 func TestBackup(t *testing.T) {
-	dir := released.Unpack(t, "restored")
-	file, err := os.Open(filepath.Join(dir, "backup"))
-	require.NoError(t, err)
-	defer file.Close()
-	config := node.Config{
-		Cluster: restoredName, Process: 1, Dir: t.TempDir(), Logger: quiet(),
-		Peers: map[process.ID]string{1: "127.0.0.1:0"},
+	for archive, name := range map[string]string{"restored": restoredName, "twice": twiceName} {
+		dir := released.Unpack(t, archive)
+		file, err := os.ReadFile(filepath.Join(dir, "backup"))
+		require.NoError(t, err)
+		config := node.Config{
+			Cluster: name, Process: 1, Dir: t.TempDir(), Logger: quiet(),
+			Peers: map[process.ID]string{1: "127.0.0.1:0"},
+		}
+		_, err = node.Restore(t.Context(), config, bytes.NewReader(file))
+		require.NoError(t, err)
+		n, err := node.Open(config)
+		require.NoError(t, err)
+		all := messages(t, dir)
+		requireDelivers(t.Context(), t, n, all[:len(all)-40])
+		require.NoError(t, n.Close())
 	}
-	_, err = node.Restore(t.Context(), config, file)
-	require.NoError(t, err)
-	n, err := node.Open(config)
-	require.NoError(t, err)
-	defer n.Close()
-	requireDelivers(t.Context(), t, n, messages(t, dir)[:40])
 }
 
 // Shared disks of format 2 have the last message, and their cluster goes on behind it.

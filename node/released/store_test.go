@@ -78,13 +78,30 @@ func requireCollections(t *testing.T, c *redistest.Client, user map[string]strin
 func TestStore(t *testing.T) {
 	for name, engine := range map[string]string{
 		"store": "", "registers2": "", "ordered2": "ordered", "registers3": "", "ordered3": "ordered",
-		"journaled": "ordered",
+		"journaled": "ordered", "ordered4": "ordered",
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := released.Unpack(t, name)
 			requireStrings(t, dir, founders(t, dir, engine)...)
 		})
 	}
+}
+
+// A restored store has its keys, and goes on counting versions from its floor.
+func TestFloored(t *testing.T) {
+	dir, all := released.Unpack(t, "floored"), peers(t)
+	var clients []*redistest.Client
+	for id := process.ID(1); id <= processes; id++ {
+		clients = append(clients, serve(t, host.Config{
+			Cluster: lines(t, filepath.Join(dir, "cluster"))[0], Process: id, Peers: all,
+			Dir: filepath.Join(dir, id.String()), Engine: "ordered", CommandTimeout: patience,
+		}))
+	}
+	requireStrings(t, dir, clients...)
+	require.Equal(t, "yes", clients[0].Do("GET", "restored").Text())
+	versioned, _ := clients[0].Do("PAXON.GET", "count").Val().([]any)
+	require.Len(t, versioned, 2)
+	require.Greater(t, versioned[0], int64(1e15))
 }
 
 // The same holds for each engine and each type of value, after edits, and for the backups.

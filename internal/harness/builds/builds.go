@@ -12,7 +12,7 @@ import (
 )
 
 // LastRelease is the commit whose programs must keep working, and whose clusters must upgrade.
-const LastRelease = "c6768a04"
+const LastRelease = "78369956"
 
 // Today returns the program of a package in the working tree, such as "./cmd/paxon".
 func Today(t *testing.T, pkg string) (program string) {
