@@ -111,6 +111,7 @@ func TestThePortedStoreGetsAnOwner(t *testing.T) {
 	require.NoError(t, err)
 	r, err := open(configure(t.TempDir(), "", 1, map[process.ID]string{1: free[0]}))
 	require.NoError(t, err)
+	require.NoError(t, r.Node().Init())
 	ended := make(chan error, 1)
 	go func() { ended <- own(t.Context(), r, "ann") }()
 	require.Eventually(t, func() bool {

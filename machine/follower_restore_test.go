@@ -261,7 +261,8 @@ func TestARestoredReplicaBeginsWithoutAHorizon(t *testing.T) {
 	runRestored(t, nameFor(t, file), backups{1: file, 2: file, 3: file}, func(c *cluster) {
 		client, err := c.Node(1).NewClient(c.ctx)
 		require.NoError(c.t, err)
-		client.Born = tob.RestoreGap // That is below the first instance.
+		first, _ := c.Node(1).Bounds()
+		client.Born = first - 1
 		require.Equal(c.t, tob.Delivered, c.at[1].BroadcastPlain(tob.Broadcast{Client: client, Sequence: 1}))
 	})
 }

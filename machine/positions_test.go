@@ -41,6 +41,41 @@ func TestPositionsGrowAcrossRestores(t *testing.T) {
 	}
 }
 
+func TestAWaitForAPositionOfAnotherRestoreFails(t *testing.T) {
+	file := backupOf(t, "test", 10)
+	var positions []tob.Position
+	failed := 0
+	for _, name := range []string{"second", "third", "second"} {
+		runRestored(t, name, backups{1: file, 2: file, 3: file}, func(c *cluster) {
+			own := c.do(c.at[1], "a", 2).At
+			for _, other := range positions {
+				if other.Instance > own.Instance+1000 {
+					err := c.at[1].Wait(c.within(time.Minute), other)
+					require.ErrorAs(c.t, err, new(*node.TruncatedError))
+					failed++
+				}
+			}
+			positions = append(positions, own)
+		})
+	}
+	require.Equal(t, 1, failed, "one of the two clusters continues far above the other")
+}
+
+func TestAPlainBroadcastDoesNotStartOnTheBackupOfAMachine(t *testing.T) {
+	file := backupOf(t, "test", 10)
+	config := node.Config{
+		Cluster: nameFor(t, file), Process: 1, Dir: t.TempDir(), Log: "error",
+		Peers: map[process.ID]string{1: "127.0.0.1:0"},
+	}
+	require.NoError(t, machine.Begin(machine.Config{Node: config}, bytes.NewReader(file)))
+	_, err := node.Open(config)
+	require.ErrorContains(t, err, "start the program of that state machine")
+
+	r, err := machine.Open(machine.Config{Node: config}, newCounter())
+	require.NoError(t, err, "the refusal has left the directory as it was")
+	require.NoError(t, r.Close())
+}
+
 // An earlier build prepares a founder as this one prepares a newcomer.
 func TestFoundersWithAndWithoutAGap(t *testing.T) {
 	file := backupOf(t, "test", 10)

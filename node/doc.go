@@ -17,7 +17,7 @@
 //		n, err := node.Open(node.Config{
 //			Cluster: "demo", Process: 1, Dir: "p1",
 //			Peers: map[process.ID]string{1: "127.0.0.1:7101"},
-//			AutoInit: true, // For a trial only: on a lost directory, an empty cluster begins. See Node.Init.
+//			AutoInit: true, // For a trial only: on a lost directory, an empty cluster begins.
 //		})
 //		if err != nil {
 //			log.Fatal(err)

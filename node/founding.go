@@ -43,6 +43,9 @@ func (c Config) checkStart() error {
 	if _, err := c.obstacle(); err != nil {
 		return err
 	}
+	if err := c.checkHasMachine(); err != nil {
+		return err
+	}
 	if err := c.askBeforeFounding(); err != nil {
 		return err
 	}

@@ -51,6 +51,9 @@ func (n *Node) CopyBatches(
 	if first, _ := n.Bounds(); from < first {
 		return parts, 0, &TruncatedError{From: tob.Position{Instance: from}, First: first}
 	}
+	if len(all) == len(parts) && err == nil {
+		return all, rest, n.CheckReachable(tob.Position{Instance: from})
+	}
 	return all, rest, n.unreadable(from, err)
 }
 

@@ -130,7 +130,7 @@ func TestCheckDirectoryKnowsTheEngine(t *testing.T) {
 func TestOnlyANewFounderMustNameItsEngine(t *testing.T) {
 	c := host.Config{
 		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"},
-		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error",
+		Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error", AutoInit: true,
 	}
 	const advice = "expected ordered for an application that was written for Redis, because"
 	require.NoError(t, c.Check(), "the keys alone do not show that the directory is new")

@@ -6,7 +6,6 @@ import (
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob"
 )
 
 // keeping is the state of saving the machine and of dropping its history.
@@ -84,7 +83,7 @@ func (p *Part) snapshotIfDue(v view) {
 
 func (p *Part) syncIfDue(v view) {
 	// After the first sync of a whole history, a start notices an empty database.
-	first := v.applied.Synced%tob.RestoreGap == 1 && v.applied.Next > v.applied.Synced
+	first := v.applied.Synced == v.applied.Moved+1 && v.applied.Next > v.applied.Synced
 	due := first || p.due(v, p.config.ImageBytes) || v.applied.MarkBytes >= state.SyncMarkBytes
 	if !due || !v.durable() || p.syncing {
 		return

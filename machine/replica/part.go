@@ -52,6 +52,8 @@ type Config struct {
 	Silence time.Duration
 	// Floor returns the proposal for an open state.Floor with this number. Only a restored cluster needs it.
 	Floor func(highest uint64) uint64
+	// ClockIsBehind reports whether that proposal cannot follow from the time. It is set with Floor.
+	ClockIsBehind func(highest uint64) bool
 	// Version is state.Config.Version.
 	Version uint32
 	// TermTimeout is how long the holder of a term may fail to work. It counts as at least six intervals.

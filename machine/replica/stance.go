@@ -26,6 +26,7 @@ type stances struct {
 	stamp       func() state.Entry // It is nil if the host stamps no parcels.
 	timeBegun   bool               // The first rise is applied here, or in flight.
 	proposed    bool               // The proposal for the floor is in flight or delivered.
+	yielded     int                // So long this replica has left that proposal to the others.
 	stamped     int                // So long ago this replica has sent a stamp of its own.
 }
 
@@ -90,10 +91,20 @@ func (p *Part) tickStance(v view) {
 	p.sendStance(v)
 }
 
+// yieldIntervals is how long a replica with a wrong clock leaves the floor to the others. Its proposal would
+// be above the backup, but might be below the numbers of an earlier restore of that backup.
+const yieldIntervals = 20
+
 // proposeFloor sends the proposal of this replica, if a restored cluster has not settled its floor yet.
 func (p *Part) proposeFloor(f state.Floor) {
 	s := &p.stances
 	if !f.Open || s.proposed || p.started != nil {
+		return
+	}
+	if p.config.ClockIsBehind(f.Number) && s.yielded < yieldIntervals {
+		if _, known := p.tob.Leader.Leader(); known {
+			s.yielded++
+		}
 		return
 	}
 	s.proposed = true

@@ -24,6 +24,7 @@ type Progress struct {
 	Agreed Agreed
 	Digest Digest // The last one of this incarnation.
 	Floor  Floor
+	Moved  register.Instance // See tob.Restores.Moved.
 }
 
 // Trail is the progress of an Applier, with the sum after each recent entry. It is a copy, so that the event
@@ -61,7 +62,7 @@ func (t *Trail) Follow(a *Applier) {
 	a.sums = a.sums[:0]
 	t.Progress = Progress{
 		a.Next(), a.entries, a.sum, a.bytes, a.synced.next, a.markBytes, a.cuts.last, a.cuts.held,
-		a.agreed, a.digest, a.floor,
+		a.agreed, a.digest, a.floor, a.config.Restores.Moved(),
 	}
 	if len(t.sums) >= trailEntries || len(t.starts) >= trailInstances {
 		t.starts = slices.Delete(t.starts, 0, len(t.starts)/2)

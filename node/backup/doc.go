@@ -17,7 +17,7 @@
 //
 // Assumption: the checksums detect accidents, not forgery.
 //
-// # Formats 1 and 2
+// # Formats 1 to 3
 //
 // A backup is an image. Its head is the Header as JSON. Its body is records, each after its length as a
 // uvarint:
@@ -25,5 +25,6 @@
 //	broadcast   the batch of each instance from First to Next − 1: frames of package tob, perhaps none
 //	store       an item: version (uvarint), length of the key (uvarint), key, value of package kv
 //
-// Format 2 adds Header.Restores, without which a restore would renumber the messages.
+// Format 2 adds Header.Restores, without which a restore would renumber the messages. In format 3, each
+// restore has a gap of its own.
 package backup

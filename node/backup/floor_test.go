@@ -18,3 +18,8 @@ func TestTheFloorIsTheTimeUnlessTheClockIsBehind(t *testing.T) {
 		require.Equal(t, now+1<<40, backup.Floor(now))
 	})
 }
+
+// A machine may have given out a billion numbers, which the backup's head does not show.
+func TestAClockOf1970IsBehind(t *testing.T) {
+	require.Equal(t, uint64(7+1<<40), backup.FloorAt(time.Unix(600, 0), 7))
+}

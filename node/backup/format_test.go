@@ -97,7 +97,7 @@ func TestMistakesInsideOfRightChecksums(t *testing.T) {
 	whole := bytes.NewReader(fixture(t, backup.Store))
 	for want, r := range map[string]io.Reader{
 		"state machine":     sealed(t, []byte{1}, nil),
-		"it has format 3":   sealed(t, head(t, backup.Store, func(h *backup.Header) { h.Format = 3 }), nil),
+		"it has format 4":   sealed(t, head(t, backup.Store, func(h *backup.Header) { h.Format = 4 }), nil),
 		`id "x"`:            sealed(t, head(t, backup.Store, func(h *backup.Header) { h.ID = "x" }), nil),
 		`kind "queue"`:      sealed(t, head(t, "queue", same), nil),
 		"in this order":     sealed(t, head(t, backup.Broadcast, late), nil),

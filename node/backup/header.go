@@ -14,10 +14,12 @@ import (
 	"paxon/tob"
 )
 
-// Format is the version of the header and the records. A header with Restores has RestoresFormat instead.
+// Format is the version of the header and the records. A header with Restores has RestoresFormat instead, or
+// UnevenFormat if they are uneven.
 const (
 	Format         = 1
 	RestoresFormat = 2
+	UnevenFormat   = 3
 )
 
 // Kind says what a backup holds.
@@ -86,7 +88,10 @@ func (h Header) stamped() Header {
 }
 
 func (h Header) format() int {
-	if len(h.Restores) > 0 {
+	switch {
+	case h.Restores.Uneven():
+		return UnevenFormat
+	case len(h.Restores) > 0:
 		return RestoresFormat
 	}
 	return Format
@@ -97,9 +102,9 @@ func decodeHeader(head []byte) (h Header, err error) {
 		return h, ErrImage
 	}
 	err = json.Unmarshal(head, &h)
-	if h.Format > RestoresFormat {
+	if h.Format > UnevenFormat {
 		return h, fmt.Errorf("it has format %d: expected at most %d: use the version of Paxon that wrote it",
-			h.Format, RestoresFormat)
+			h.Format, UnevenFormat)
 	}
 	if err == nil {
 		err = h.check()

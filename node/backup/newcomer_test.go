@@ -9,6 +9,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/nodetest"
+	"paxon/node/storage"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -100,7 +101,7 @@ func TestANewcomerOfARestoredClusterSkipsWhatTheFoundersSkip(t *testing.T) {
 	})
 }
 
-// Without lineage.json, a directory is as the release 563d37ee has restored it.
+// Without an origin, a directory is as the release 563d37ee has restored it.
 func TestEachProcessLearnsWhereTheBackupEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		old := nodetest.New(t, nodetest.Config{})
@@ -117,10 +118,24 @@ func TestEachProcessLearnsWhereTheBackupEnds(t *testing.T) {
 		c.Stop(1, 2, 3)
 		for _, p := range []process.ID{1, 2, 3} {
 			require.NoError(t, c.Files(p).Remove(p.String()+"/lineage.json"))
+			forgetOrigin(t, c, p)
 			c.Start(p)
 		}
 		add(t, c, 1, 4)
 		requireOneOrder(t, c, want, 1, 2, 3, 4)
 		require.Zero(t, c.Node(4).RestoredAt())
 	})
+}
+
+// forgetOrigin takes the origin out of identity.json.
+func forgetOrigin(t *testing.T, c *nodetest.Cluster, p process.ID) {
+	t.Helper()
+	options := storage.Options{FS: c.Files(p)}
+	stopped, err := storage.OpenStopped(p.String(), options)
+	require.NoError(t, err)
+	require.NoError(t, stopped.Close())
+	s, err := storage.Open(p.String(), stopped.Identity, options)
+	require.NoError(t, err)
+	require.NoError(t, s.SetOrigin("", false))
+	require.NoError(t, s.Close())
 }

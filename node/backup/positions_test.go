@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -17,6 +18,7 @@ import (
 	"paxon/node/nodetest"
 	"paxon/node/storage"
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -80,6 +82,38 @@ func TestPositionsLastOrAreRefusedThroughRestores(t *testing.T) {
 	})
 }
 
+// The reader has followed the first of two restores. Of the two clusters, one continues above the other.
+func TestAReaderOfAnotherRestoreSkipsNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		config := nodetest.Config{Processes: 1}
+		old := nodetest.New(t, config)
+		monday := send(old, 1, 2, "monday")
+		older := take(t, old.Node(1))
+		tuesday := send(old, 1, 2, "tuesday")
+		newer := take(t, old.Node(1))
+
+		onOlder, onNewer := older.restore(t, config), newer.restore(t, config)
+		ofOlder, ofNewer := send(onOlder, 1, 3, "a"), send(onNewer, 1, 3, "b")
+		requireReads(t, onOlder.Node(1), after(t, ofNewer[0]), nil)
+		requireReads(t, onNewer.Node(1), after(t, ofOlder[0]), nil)
+
+		_, err := onNewer.Node(1).Cursor(after(t, ofOlder[0])).Next()
+		require.Equal(t, &node.TruncatedError{From: after(t, ofOlder[0]), First: 1, LostAt: newer.Next}, err)
+		require.ErrorContains(t, err, "continue after the last message that you keep")
+		requireReads(t, onNewer.Node(1), after(t, monday[1]), slices.Concat(tuesday, ofNewer))
+	})
+}
+
+func TestHundredsOfRestoresInARowKeepPositionsExactInADouble(t *testing.T) {
+	next := register.Instance(1)
+	for i := range 400 {
+		r := backup.Continued(fmt.Sprintf("shop-restored-%012x", i), next)
+		require.Greater(t, r.Gap, register.Instance(tob.RestoreGap))
+		next = r.Next() + 1e9
+	}
+	require.Less(t, next, register.Instance(1<<53))
+}
+
 // salvageOf stops a process for a backup of its directory.
 func salvageOf(t *testing.T, c *nodetest.Cluster, p process.ID) taken {
 	t.Helper()
@@ -92,7 +126,7 @@ func salvageOf(t *testing.T, c *nodetest.Cluster, p process.ID) taken {
 	summary, err := s.Backup(t.Context(), &file)
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
-	require.Equal(t, backup.RestoresFormat, summary.Format)
+	require.Equal(t, backup.UnevenFormat, summary.Format)
 	return taken{Summary: summary, file: file.Bytes()}
 }
 

@@ -1,6 +1,7 @@
 package released_test
 
 import (
+	"bytes"
 	"context"
 	"os"
 	"path/filepath"
@@ -11,7 +12,9 @@ import (
 
 	"paxon/internal/origin"
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/released"
+	"paxon/node/storage"
 	"paxon/process"
 )
 
@@ -41,6 +44,51 @@ func TestLineage(t *testing.T) {
 	known, err := origin.Known(vfs.Default, filepath.Join(dir, "p4"))
 	require.NoError(t, err)
 	require.Equal(t, expected.Backup, known)
+}
+
+// lineageDamages are those of a lineage.json of the archive twice.
+func lineageDamages() map[string]func(t *testing.T, path string) {
+	write := func(change func(text []byte)) func(*testing.T, string) {
+		return func(t *testing.T, path string) {
+			t.Helper()
+			text, err := os.ReadFile(path)
+			require.NoError(t, err)
+			change(text)
+			require.NoError(t, os.WriteFile(path, text, 0o600))
+		}
+	}
+	return map[string]func(*testing.T, string){
+		"zeros": write(func(text []byte) { clear(text) }),
+		"bit":   write(func(text []byte) { text[bytes.LastIndexByte(text, '+')+3] ^= 1 }),
+		"missing": func(t *testing.T, path string) {
+			t.Helper()
+			require.NoError(t, os.Remove(path))
+		},
+	}
+}
+
+// The first start takes the origin over into identity.json. Before that, damage is reported.
+func TestADamagedLineageMovesNoMessage(t *testing.T) {
+	for name, damage := range lineageDamages() {
+		t.Run(name, func(t *testing.T) {
+			dir, config := released.Unpack(t, "twice"), node.Config{Cluster: twiceName}
+			require.NoError(t, open(t, config, dir, "p", 1)[0].Close())
+			for id, started := range map[process.ID]bool{1: true, 2: false} {
+				own := filepath.Join(dir, id.String())
+				damage(t, filepath.Join(own, "lineage.json"))
+				survivor, err := node.OpenSurvivor(own, storage.Options{})
+				require.NoError(t, err)
+				require.NoError(t, survivor.Close())
+				require.Equal(t, started, len(survivor.Restores) == 2)
+				require.Equal(t, !started, survivor.Unplaced)
+			}
+			requireDelivers(t.Context(), t, open(t, config, dir, "p", 1)[0], messages(t, dir))
+
+			config.Process, config.Dir, config.Peers = 2, filepath.Join(dir, "p2"), peers(t)
+			_, err := node.Open(config)
+			require.ErrorContains(t, err, "copy that file from another process")
+		})
+	}
 }
 
 // A start replaces the token of a released build, and can then write new files.

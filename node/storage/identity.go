@@ -12,12 +12,15 @@ import (
 )
 
 // The formats of a directory. This build opens all of them. Each includes those before it: with 3 the log may
-// have amendments, and with 4 the history may need the second rule for a full table of clients.
+// have amendments, with 4 the history may need the second rule for a full table of clients, and with 5 only
+// the origin in identity.json gives the positions of its messages.
 const (
 	// formatVersion is the first format, and that of the header of each segment.
 	formatVersion = 2
 	// markedVersion is the format of a new directory. Storage.Stamp gives it to an older one.
 	markedVersion = 4
+	// originVersion is the format of a directory that cannot do without Storage.Origin.
+	originVersion = 5
 )
 
 // Identity says whose directory it is.
@@ -56,7 +59,9 @@ type identityFile struct {
 	// start.
 	Directory string `json:"directory,omitempty"`
 	// Records is the format of the records in the log. Directories of older builds lack it.
-	Records  string `json:"records,omitempty"`
+	Records string `json:"records,omitempty"`
+	// Origin is that of Storage.Origin.
+	Origin   string `json:"origin,omitempty"`
 	Checksum string `json:"checksum"` // Of this file without it.
 }
 
@@ -84,10 +89,10 @@ func (f identityFile) check(dir string, id Identity) error {
 
 // checkFormat returns an error unless this build can read the directory dir.
 func (f identityFile) checkFormat(dir string) error {
-	if formatVersion <= f.Format && f.Format <= markedVersion {
+	if formatVersion <= f.Format && f.Format <= originVersion {
 		return nil
 	}
-	known := fmt.Sprintf("%d to %d", formatVersion, markedVersion)
+	known := fmt.Sprintf("%d to %d", formatVersion, originVersion)
 	return &IdentityError{Dir: dir, Field: "format", Found: strconv.Itoa(f.Format), Wanted: known}
 }
 
@@ -132,7 +137,25 @@ func (i *identity) change(by func(*identityFile)) error {
 // could lock out the build that wrote the records, for the sake of one that cannot read them.
 func (s *Storage) Stamp() error {
 	return s.identity.change(func(f *identityFile) {
-		f.Format = markedVersion
+		f.Format = max(f.Format, markedVersion)
 		f.Records = cmp.Or(f.Records, s.recordsForm)
+	})
+}
+
+// Origin names the backup that the cluster continues. It is empty until SetOrigin is called, and again after
+// a start of a build that does not know it.
+func (s *Storage) Origin() string {
+	s.identity.mu.Lock()
+	defer s.identity.mu.Unlock()
+	return s.identity.file.Origin
+}
+
+// SetOrigin replaces the Origin, durably when it returns. With needed, it keeps out such builds for good.
+func (s *Storage) SetOrigin(origin string, needed bool) error {
+	return s.identity.change(func(f *identityFile) {
+		f.Origin = origin
+		if needed {
+			f.Format = originVersion
+		}
 	})
 }

@@ -29,7 +29,6 @@ import (
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob"
 )
 
 func command(t *testing.T, to ...string) *Backup {
@@ -144,7 +143,8 @@ func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
 
 	_, again := piped(t, &Backup{Dir: dir})
 	require.Equal(t, backup.Directory, again.Source)
-	require.Equal(t, []any{s.Next + tob.RestoreGap, s.Entries}, []any{again.Next, again.Entries})
+	next := backup.Continued(s.Name("new"), s.Next).Next()
+	require.Equal(t, []any{next, s.Entries}, []any{again.Next, again.Entries})
 }
 
 func TestAStoreWithAPassword(t *testing.T) {

@@ -30,7 +30,7 @@ func startMachine(t *testing.T, text string) (variant string) {
 }
 
 const soleFounder = "cluster: c\nprocess: 1\ndir: d\npeers: {1: 127.0.0.1:7101}\n" +
-	"api: 127.0.0.1:2\nlog: error\n"
+	"api: 127.0.0.1:2\nlog: error\nautoInit: true\n"
 
 func TestCheckAcceptsTheDirectoryOfAStateMachine(t *testing.T) {
 	t.Chdir(t.TempDir())

@@ -45,7 +45,7 @@ type configured struct {
 	checkExposure func() error
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
-	// run runs the process until ctx ends or the process stops. With autoInit, a founder needs no "paxon init".
+	// run runs the process until ctx ends or the process stops. See node.Config.AutoInit.
 	run func(ctx context.Context, log logqueue.Logger, autoInit bool) error
 }
 

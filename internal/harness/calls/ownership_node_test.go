@@ -313,12 +313,12 @@ var nodeTrials = map[string]nodeTrial{
 
 	"node.Node.Restores": {call: func(s *nodes) any {
 		n := s.restored().Node(1)
-		requireOwn(s.t, func() []register.Instance { return n.Restores() })
+		requireOwn(s.t, func() []tob.Restore { return n.Restores() })
 		return nil
 	}},
 	"node.Node.Backup": {call: func(s *nodes) any {
 		n := s.restored().Node(1)
-		requireOwn(s.t, func() []register.Instance {
+		requireOwn(s.t, func() []tob.Restore {
 			return must(n.Backup(s.ctx, io.Discard, node.BackupOptions{})).Restores
 		})
 		return nil
@@ -326,7 +326,7 @@ var nodeTrials = map[string]nodeTrial{
 	"node.Survivor.Backup": {call: func(s *nodes) any {
 		survivor := s.restored().survivor(1)
 		defer survivor.Close()
-		requireOwn(s.t, func() []register.Instance {
+		requireOwn(s.t, func() []tob.Restore {
 			return must(survivor.Backup(s.ctx, io.Discard)).Restores
 		})
 		return nil

@@ -179,7 +179,7 @@ func (o *operator) judgePositions(h *host, v view) {
 	}
 	for i, values := range backup.instances {
 		in := backup.first + register.Instance(i)
-		if len(values) == 0 || in+tob.RestoreGap < v.first {
+		if len(values) == 0 || in+o.origin.gap < v.first {
 			continue
 		}
 		at := tob.Position{Instance: o.origin.restores.Shown(in)}

@@ -13,9 +13,10 @@ import (
 type view struct {
 	first     register.Instance
 	instances [][]string
+	moved     register.Instance // See tob.Restores.Moved.
 }
 
-func (v view) truncated() bool { return v.first%tob.RestoreGap > 1 }
+func (v view) truncated() bool { return v.first > v.moved+1 }
 
 func listed(values []string) view {
 	v := view{first: 1}

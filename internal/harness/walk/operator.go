@@ -233,9 +233,8 @@ func (o *operator) found(founders int, origin *saved) {
 	}
 	if origin != nil {
 		content := origin.content
-		if o.Subject == Broadcast {
-			content.first += tob.RestoreGap
-		}
+		content.first += origin.gap
+		content.moved += origin.gap
 		o.ledger, o.truncated = newLedger(content), content.truncated()
 	}
 	for id := range process.ID(founders) {

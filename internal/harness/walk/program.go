@@ -6,6 +6,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/storage"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -71,6 +72,7 @@ type saved struct {
 	content view
 	// restores are those of a history.
 	restores tob.Restores
+	gap      register.Instance // That of its restore.
 	// cold has the keys of a backup of registers, as registerSite has them.
 	cold map[string]string
 }

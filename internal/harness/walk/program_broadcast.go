@@ -89,7 +89,7 @@ func (b *broadcaster) writeNamed(ctx context.Context, payload []byte) (at tob.Po
 
 func (b *broadcaster) read(context.Context) (view, error) {
 	first, next := b.node.Bounds()
-	v := view{first: first}
+	v := view{first: first, moved: b.node.Restores().Moved()}
 	for in := first; in < next; in = first + register.Instance(len(v.instances)) {
 		batches, err := b.node.Batches(in)
 		if err != nil {
@@ -141,6 +141,8 @@ func (s *saved) readHistory(ctx context.Context) error {
 	_, err := backup.Read(ctx, s.reader(), func(r *backup.Reader) error {
 		s.cluster, s.content.first = r.Header().Name(clusterName), r.Header().First
 		s.restores = r.Header().Restores
+		s.content.moved = s.restores.Moved()
+		s.gap = backup.Continued(s.cluster, r.Header().Next).Gap
 		for batch, err := range r.Batches() {
 			if err != nil {
 				return err

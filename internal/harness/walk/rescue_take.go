@@ -134,7 +134,7 @@ func (h *host) namesDiscardedState(err error) bool {
 }
 
 func batchesOf(s *node.Survivor) (view, error) {
-	v := view{first: s.First}
+	v := view{first: s.First, moved: s.Restores.Moved()}
 	for batch, err := range s.Batches(s.First) {
 		if err != nil {
 			return v, err
