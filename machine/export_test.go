@@ -20,3 +20,10 @@ func (r *Replica[M]) BroadcastPlain(m tob.Broadcast) tob.Status {
 	})
 	return <-ended
 }
+
+// SetBuild gives the replicas that open from now on another build, until restore is called.
+func SetBuild(name string) (restore func()) {
+	usual := buildOf
+	buildOf = func() string { return name }
+	return func() { buildOf = usual }
+}

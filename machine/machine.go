@@ -18,6 +18,10 @@ type (
 	//	ApplyAll(b *Batch)                stores the effects of commands and a mark in one atomic write
 	//	Sync() error                      makes the earlier writes durable
 	Durable = state.Durable
+	// Replier is a Machine that also hands any Go value to the caller of a command, as Result.Local:
+	//
+	//	ApplyAndReply(c Command) (result []byte, local any)   is called instead of Apply
+	Replier = state.Replier
 	// Digester is a Machine that hashes its own state, for Config.DigestEvery.
 	Digester = state.Digester
 	// Abridger is a Machine that shortens the results of an earlier build, and still agrees with that build.
@@ -38,4 +42,7 @@ type Result struct {
 	Value []byte
 	// At is Command.At.
 	At tob.Position
+	// Local is the local result of a Replier or of Batch.Reply, and otherwise nil. A session does not keep
+	// it, so a retry of a command that was applied before gets none.
+	Local any
 }

@@ -2,11 +2,34 @@ package machine
 
 import (
 	"io"
+	"os"
+	"strconv"
+	"sync"
+
+	"github.com/zeebo/xxh3"
 
 	"paxon/machine/image"
 	"paxon/machine/state"
 	"paxon/register"
 )
+
+// buildOf returns a hash of the running program, or "" if its file cannot be read. A commit would not do,
+// because a program may be built with changes, or without one.
+//
+//nolint:gochecknoglobals // A constant that Go cannot declare as one.
+var buildOf = sync.OnceValue(func() string {
+	path, _ := os.Executable() // Open fails without it.
+	file, err := os.Open(path)
+	if err != nil {
+		return ""
+	}
+	defer file.Close() //nolint:errcheck // It is only read.
+	hash := xxh3.New()
+	if _, err := io.Copy(hash, file); err != nil {
+		return ""
+	}
+	return strconv.FormatUint(hash.Sum64(), 16)
+})
 
 // Try implements replica.Trier. A failure is reported like that of a stored snapshot. That holds for a panic
 // too, because the program may never have needed a snapshot.

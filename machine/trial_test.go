@@ -235,3 +235,49 @@ func TestARefusedBackupIsAWarningUntilASnapshotSucceeds(t *testing.T) {
 		})
 	}
 }
+
+// trialsAfterRestart counts the calls of Snapshot at p2, from a restart on its snapshot on.
+func trialsAfterRestart(t *testing.T, prepare func(*machine.Config), meanwhile func(*cluster)) int64 {
+	t.Helper()
+	var calls atomic.Int64
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		prepare(c)
+		m.snapshot = func(usual machine.Image) (machine.Image, error) {
+			if c.Node.Process == 2 {
+				calls.Add(1)
+			}
+			return usual, nil
+		}
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.truncate(2)
+		c.Stop(2)
+		calls.Store(0)
+		meanwhile(c)
+		c.Start(2)
+		for range 3 {
+			for range 1000 {
+				c.submit(1, "a")
+			}
+			c.pass(time.Second)
+		}
+	})
+	return calls.Load()
+}
+
+func TestOnlyTheBuildThatHasWrittenASnapshotSkipsTheTrials(t *testing.T) {
+	usual := func(*machine.Config) {}
+	require.Zero(t, trialsAfterRestart(t, usual, func(*cluster) {}))
+
+	version := uint32(1)
+	rising := func(c *machine.Config) {
+		c.FirstVersion, c.Version = 1, 2
+		if c.Node.Process == 2 {
+			c.Version = version
+		}
+	}
+	require.EqualValues(t, 2, trialsAfterRestart(t, rising, func(*cluster) { version = 2 }), "a new version")
+
+	rebuild := func(*cluster) { t.Cleanup(machine.SetBuild("another")) }
+	require.EqualValues(t, 2, trialsAfterRestart(t, usual, rebuild), "a new build")
+}

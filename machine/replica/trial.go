@@ -6,6 +6,8 @@ package replica
 //
 // The first trial finds the types that cannot be written. The second finds the values that only commands
 // make. Nothing is stored, so an earlier build never meets a snapshot that it would not have met anyway.
+//
+// A build that has restored a snapshot of its own needs no trial: it has shown that it can write the state.
 
 // Trier is a Worker that can try a snapshot.
 type Trier interface {
@@ -46,6 +48,9 @@ func (p *Part) tryIfDue(v view) {
 		if t.version = version; t.passed > 0 { // The next command has the new version.
 			t.passed, t.after = 0, v.applied.Entries
 		}
+	}
+	if v.applied.Proven && t.pause.length == 0 { // Only a success ends the warning of a trial that has failed.
+		t.passed = 2
 	}
 	if p.busy || !t.due(v) || t.pause.lasts() || p.pause.length > 0 {
 		return

@@ -45,6 +45,8 @@ type Config struct {
 	Restores tob.Restores
 	// Owner names the replica in each mark and each OwnSnapshot, unless it is empty.
 	Owner string
+	// Build names the program in each OwnSnapshot, unless it is empty. See Progress.Proven.
+	Build string
 	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error
 	// ends Recover before any change. It may be nil.
 	CheckOwner func(owner string, hasHead bool) error
@@ -74,6 +76,7 @@ type Applier struct {
 	synced    synced
 	markBytes int
 	missing   string
+	proof     proof
 	blank     bool // The machine is empty, and only Config.FromBackup keeps it from applying the history.
 
 	batch    Batch
@@ -188,8 +191,16 @@ func (a *Applier) run() (err error) {
 	} else {
 		err = guarded("Apply", &a.last, func() error {
 			abridger, _ := a.machine.(Abridger)
+			replier, _ := a.machine.(Replier)
 			for b.Next() {
-				result := a.machine.Apply(b.Command())
+				var result []byte
+				if replier == nil {
+					result = a.machine.Apply(b.Command())
+				} else {
+					var local any
+					result, local = replier.ApplyAndReply(b.Command())
+					b.Reply(local)
+				}
 				if abridger != nil {
 					b.unabridged = abridger.Unabridged()
 				}
@@ -245,7 +256,7 @@ func (a *Applier) OwnSnapshot() (save func(to ImageWriter) (Base, error), err er
 	if a.config.Askers > 0 {
 		return a.Snapshot()
 	}
-	return a.snapshot(a.config.Owner)
+	return a.snapshot(a.config.Owner + a.buildSuffix())
 }
 
 func (a *Applier) snapshot(owner string) (save func(to ImageWriter) (Base, error), err error) {
@@ -299,6 +310,7 @@ func (a *Applier) Restore(b Base) error {
 		return err
 	}
 	a.adopt(head)
+	a.noteWriter(head)
 	return a.trustMark()
 }
 

@@ -30,6 +30,7 @@ type Outcome struct {
 	Value  []byte // It shares no memory with the machine or a session.
 	At     tob.Position
 	Shared bool // A later outcome of the batch has the same Value. So a caller must get a copy of it.
+	Local  any  // See Replier.
 }
 
 // Opened returns the first ticket of a session, from the Value of the entry that has opened it.
@@ -54,6 +55,7 @@ type Batch struct {
 	marked   bool
 
 	unabridged func(io.Writer) // It writes what replicas compare of the current command, unless it is nil.
+	local      any             // The Reply to the current command.
 
 	incarnation process.Incarnation // Of the sender.
 	version     uint32              // It holds for the whole instance.
@@ -145,6 +147,16 @@ func (b *Batch) Command() (c Command) {
 	return c
 }
 
+// Reply sets the local result of the current command: see Replier. The machine calls it before Return.
+func (b *Batch) Reply(local any) {
+	if !b.open {
+		panic("Batch.Reply without a command: expected it after a Next that returns true, and before Return")
+	}
+	if b.own {
+		b.local = local
+	}
+}
+
 // Return sets the result of the current command. It keeps no reference to the slice.
 func (b *Batch) Return(result []byte) {
 	if !b.open {
@@ -175,6 +187,9 @@ func (b *Batch) end(s Status, value []byte, at tob.Position) {
 		a.outcomes = append(a.outcomes, Outcome{})
 		o := &a.outcomes[len(a.outcomes)-1] // The copy of a literal would cost a sixth of a command.
 		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, value, at
+		if b.local != nil {
+			o.Local, b.local = b.local, nil
+		}
 	}
 }
 

@@ -25,6 +25,8 @@ type Progress struct {
 	Digest Digest // The last one of this incarnation.
 	Floor  Floor
 	Moved  register.Instance // See tob.Restores.Moved.
+	// Proven says that the state comes from an image that this build has written, with the version in force.
+	Proven bool
 }
 
 // Trail is the progress of an Applier, with the sum after each recent entry. It is a copy, so that the event
@@ -63,6 +65,7 @@ func (t *Trail) Follow(a *Applier) {
 	t.Progress = Progress{
 		a.Next(), a.entries, a.sum, a.bytes, a.synced.next, a.markBytes, a.cuts.last, a.cuts.held,
 		a.agreed, a.digest, a.floor, a.config.Restores.Moved(),
+		a.proof == proof{true, a.agreed.Version},
 	}
 	if len(t.sums) >= trailEntries || len(t.starts) >= trailInstances {
 		t.starts = slices.Delete(t.starts, 0, len(t.starts)/2)
