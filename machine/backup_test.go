@@ -161,7 +161,7 @@ func TestACrashDuringBeginLeavesNoEmptyMachine(t *testing.T) {
 			require.ErrorContains(t, err, "Begin was interrupted")
 			continue
 		}
-		r.View(func(m *counter) { assert.Equal(t, map[string]int{"a": 2}, m.counts) })
+		view(t, r, func(m *counter) { assert.Equal(t, map[string]int{"a": 2}, m.counts) })
 		require.NoError(t, r.Close())
 	}
 }

@@ -139,7 +139,8 @@ func TestTheBlockingMethodsOfAReplica(t *testing.T) {
 		c.Stop(1)
 		require.NoError(c.t, r.Close())
 		allFail(c.t, calls, time.Hour, "closed")
-		assert.Zero(c.t, r.View(func(*counter) { c.t.Error("View has reached a closed machine") }))
+		_, unseen := r.View(func(*counter) { c.t.Error("View has reached a closed machine") })
+		assert.ErrorIs(c.t, unseen, node.ErrClosed)
 	})
 }
 

@@ -4,8 +4,8 @@
 //
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
-//	Requests     Open, Do, Submit, Session, Resume; Lead; Read, View, Wait; Truncate, Backup, Begin;
-//	             RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast;
+//	Requests     Open, Do, Submit, Session, Resume; Lead, AsLeader; Read, View, Wait; Truncate, Backup,
+//	             Begin; RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast;
 //	             SalvageBackup, for a stopped process
 //	Helpers      StructImage and RestoreStruct, for a state that is a struct; MapImage and RestoreMap
 //	Indications  the methods of the Machine
@@ -17,7 +17,7 @@
 //	SM3 Latest   a Read sees every command that was acknowledged before it began
 //	SM4 Image    a replica that is restored from an image equals one that has applied the history
 //	SM5 Alone    a process that is down makes no other one grow
-//	SM6 Fenced   a term has one job, which sees all commands before the term; no command of a term is
+//	SM6 Fenced   a term has one holder, which sees all commands before the term; no command of a term is
 //	             applied after a later term has begun
 //	SM7 Agreed   a command has the same time and version at all replicas, and neither goes back; a version
 //	             comes into force only once all replicas have had it; no older machine gets its commands;

@@ -22,7 +22,7 @@ func TestATermMovesOn(t *testing.T) {
 				c.do(first, "a", 1)
 				c.Kill(first.at)
 				second := c.next(jobs)
-				c.at[second.at].View(func(m *counter) { require.Equal(c.t, 1, m.counts["a"]) })
+				view(c.t, c.at[second.at], func(m *counter) { require.Equal(c.t, 1, m.counts["a"]) })
 				c.do(second, "a", 2)
 
 				c.Start(first.at)

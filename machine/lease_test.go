@@ -55,7 +55,7 @@ func TestHolderReadsWithoutTheEventLoop(t *testing.T) {
 		c.Delay(3, 1, 5*time.Millisecond)
 		c.do(c.at[2], "a", 2)
 		synctest.Wait()
-		c.at[1].View(func(m *counter) { require.Equal(c.t, 1, m.counts["a"], "p1 has the write already") })
+		view(c.t, c.at[1], func(m *counter) { require.Equal(c.t, 1, m.counts["a"], "p1 has it already") })
 		c.agree(map[string]int{"a": 2}, 1)
 	})
 }

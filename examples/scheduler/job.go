@@ -42,7 +42,9 @@ func (j job) work(ctx context.Context, term *machine.Term) error {
 	for ctx.Err() == nil {
 		// The local clock only saves commands in an idle cluster. The agreed time decides what is due.
 		var next task
-		j.replica.View(func(m scheduler) { next = m.tasks().next(time.Now()) })
+		if _, err := j.replica.View(func(m scheduler) { next = m.tasks().next(time.Now()) }); err != nil {
+			return err
+		}
 		if next.Name == "" {
 			time.Sleep(glance)
 		} else if err := j.runNext(ctx, term); err != nil {

@@ -72,9 +72,15 @@ func TestViolations(t *testing.T) {
 		"SM6 Fenced: .* in term 3":  func(o []Operation, _ []Entry) { o[unknownB].InTerm = false },
 		"SM6 Fenced: .* ended term": func(_ []Operation, f []Entry) { f[1].Term = 1 },
 		"SM6 Fenced: .* one in a":   func(o []Operation, _ []Entry) { o[viewA].Job.Began++ },
-		"SM6 Fenced: .* 4 without":  func(o []Operation, _ []Entry) { o[readB].Job = Job{Term: 4, Saw: 1} },
-		"SM7 Agreed: .*Time:9":      func(_ []Operation, f []Entry) { f[1].Time = 9 },
-		"SM7 Agreed: .*Version:0":   func(_ []Operation, f []Entry) { f[1].Version = 0 },
+		"SM6 Fenced: .* one process": func(o []Operation, _ []Entry) {
+			o[readB].Job, o[readB].Process = Job{Term: 2, Leader: true}, 9
+		},
+		"SM6 Fenced: .* 5 without": func(o []Operation, _ []Entry) {
+			o[readB].Job = Job{Term: 5, Saw: 1, Leader: true}
+		},
+		"SM6 Fenced: .* 4 without": func(o []Operation, _ []Entry) { o[readB].Job = Job{Term: 4, Saw: 1} },
+		"SM7 Agreed: .*Time:9":     func(_ []Operation, f []Entry) { f[1].Time = 9 },
+		"SM7 Agreed: .*Version:0":  func(_ []Operation, f []Entry) { f[1].Version = 0 },
 		"SM4 Image: ": func(o []Operation, _ []Entry) {
 			o[viewA].State, o[viewA].Restored = State{}, true
 		},

@@ -15,7 +15,7 @@
 //	            there if an answer says so; all its results are equal
 //	SM3 Latest  commands and reads are linearizable
 //	SM4 Image   SM1, for a replica that has restored an image
-//	SM6 Fenced  a term has one job; each command of a term has the term of its job, and precedes both the
+//	SM6 Fenced  a term has one holder; each command of a term has the term of its job, and precedes both the
 //	            commands and the jobs of later terms
 //	SM7 Agreed  neither the time nor the version goes back
 package journals

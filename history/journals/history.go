@@ -24,6 +24,8 @@ type Job struct {
 	Term  uint64
 	Began int64 // In nanoseconds since 1970. It tells two jobs with one term apart.
 	Saw   int   // The length of the journal at its beginning.
+	// Leader says that the term comes from AsLeader, for one request. Began is then 0.
+	Leader bool
 }
 
 // State stands for a journal. The zero State is the empty one.

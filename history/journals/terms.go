@@ -34,17 +34,31 @@ func (j judge) fenced() (reason string) {
 	return ""
 }
 
-// jobs checks that each term has one job, which has seen all commands of earlier terms at its beginning.
+// jobs checks that each term has one process and one job. Both that job and each caller of AsLeader must have
+// seen all commands of earlier terms.
 func (j judge) jobs() (reason string) {
-	first := map[uint64]Operation{}
+	holders, jobs, checked := map[uint64]Operation{}, map[uint64]Job{}, map[Job]bool{}
 	for _, o := range j.Operations {
-		if earlier, known := first[o.Job.Term]; known && earlier.Job != o.Job {
-			return fmt.Sprintf("SM6 Fenced: %v has the job %+v, and %v the job %+v: expected one in a term",
-				earlier.Process, earlier.Job, o.Process, o.Job)
-		} else if known {
+		if o.Job.Term == 0 {
 			continue
 		}
-		first[o.Job.Term] = o
+		earlier, held := holders[o.Job.Term]
+		if job, begun := jobs[o.Job.Term]; begun && !o.Job.Leader && job != o.Job {
+			return fmt.Sprintf("SM6 Fenced: %v has the job %+v, and %v the job %+v: expected one in a term",
+				earlier.Process, job, o.Process, o.Job)
+		}
+		if held && earlier.Process != o.Process {
+			return fmt.Sprintf("SM6 Fenced: %v and %v have term %d: expected one process in a term",
+				earlier.Process, o.Process, o.Job.Term)
+		}
+		holders[o.Job.Term] = o
+		if !o.Job.Leader {
+			jobs[o.Job.Term] = o.Job
+		}
+		if checked[o.Job] {
+			continue
+		}
+		checked[o.Job] = true
 		unseen := j.Final[min(max(o.Job.Saw, 0), len(j.Final)):]
 		late := func(e Entry) bool { return 0 < e.Term && e.Term < o.Job.Term }
 		if i := slices.IndexFunc(unseen, late); i >= 0 {

@@ -15,11 +15,12 @@ import (
 
 // The kinds of request, besides those of package journals.
 const (
-	Session journals.Kind = "session" // It opens a session.
-	Whole   journals.Kind = "whole"   // A read that returns all entries.
-	Tail    journals.Kind = "tail"    // The entries from Request.From on. It needs no quorum.
-	InTerm  journals.Kind = "term"    // A command that the job of the replica sends, if it has one.
-	Step    journals.Kind = "step"    // Its command is two durations: the error of the clock, and how long.
+	Session  journals.Kind = "session" // It opens a session.
+	Whole    journals.Kind = "whole"   // A read that returns all entries.
+	Tail     journals.Kind = "tail"    // The entries from Request.From on. It needs no quorum.
+	InTerm   journals.Kind = "term"    // A command that the job of the replica sends, if it has one.
+	AsLeader journals.Kind = "leader"  // A command that the replica sends by AsLeader, if it leads.
+	Step     journals.Kind = "step"    // Its command is two durations: the error of the clock, and how long.
 )
 
 // path is the beginning of a request's path. The kind follows.
@@ -28,7 +29,7 @@ const path = "/journal/"
 // Request is a call of a replica.
 type Request struct {
 	Kind    journals.Kind
-	Command []byte // Of Do, InTerm and Step.
+	Command []byte // Of Do, InTerm, AsLeader and Step.
 	Ticket  string // Of Do in a session.
 	From    int    // Of Tail: the index of the first entry.
 }

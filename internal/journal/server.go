@@ -36,7 +36,7 @@ type Server struct {
 	journal journal
 	forgets bool // Sessions expire, and results are dropped.
 	closing wait.Closing
-	leading sync.WaitGroup
+	leading sync.Once            // Lead runs from the first request for its job on.
 	job     atomic.Pointer[job]  // Nil while the replica holds no term.
 	skew    atomic.Pointer[skew] // Nil before the first step of the clock.
 }
@@ -64,7 +64,6 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	if s.replica, err = machine.Open(c, s.journal); err != nil {
 		return nil, errors.Join(s.blame(err), s.journal.Close())
 	}
-	s.leading.Go(func() { _ = s.replica.Lead(context.Background(), s.work) }) // It ends with the replica.
 	mux := http.NewServeMux()
 	routes := api.New(s.replica.Node())
 	mux.Handle("GET /", routes)
@@ -99,7 +98,6 @@ func (s *Server) Close() error { return s.closing.Do(s.release) }
 
 func (s *Server) release() error {
 	err := s.replica.Close()
-	s.leading.Wait()
 	return errors.Join(s.blame(err), s.journal.Close())
 }
 
@@ -131,19 +129,22 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 func (s *Server) serveTail(w http.ResponseWriter, r *http.Request) {
 	from, _ := strconv.Atoi(r.URL.Query().Get("from")) // Without a number it is 0.
 	reply := Reply{Outcome: journals.Done}
-	s.replica.View(func(j journal) {
+	_, err := s.replica.View(func(j journal) {
 		if entries := j.content().entries; 0 <= from && from < len(entries) {
 			reply.Entries = entries[from:]
 		}
 	})
+	if err != nil {
+		reply.Outcome, reply.Error = journals.NoEffect, err.Error()
+	}
 	_, _ = w.Write(encode(reply)) // The client may be gone.
 }
 
 func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte, reply *Reply) (err error) {
-	seen := false
 	see := func(j journal) {
 		m := j.content()
-		if seen, reply.State, reply.Restored = true, m.state, m.restored; kind == Whole {
+		reply.State, reply.Restored = m.state, m.restored
+		if kind == Whole {
 			reply.Entries = m.entries
 		}
 	}
@@ -155,18 +156,21 @@ func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte,
 	case journals.Do:
 		return s.do(ctx, s.replica.Do, command, reply)
 	case InTerm:
+		s.leading.Do(func() { go s.lead() })
 		if running == nil {
 			return errors.New("the replica holds no term")
 		}
 		return s.do(ctx, running.term.Do, command, reply)
+	case AsLeader:
+		return s.asLeader(ctx, command, reply)
 	case Step:
 		return s.step(ctx, command)
 	case journals.Read, Whole:
 		return s.replica.Read(ctx, see)
 	case journals.View:
 		reply.Status, err = s.replica.Status(ctx)
-		if reply.At = s.replica.View(see); !seen {
-			return errors.New("the replica has no state")
+		if err == nil {
+			reply.At, err = s.replica.View(see)
 		}
 		return err
 	case Session:
@@ -176,7 +180,8 @@ func (s *Server) answer(ctx context.Context, kind journals.Kind, command []byte,
 		}
 		return err
 	}
-	return fmt.Errorf("request %.20q: expected do, term, step, read, whole, tail, view or session", kind)
+	return fmt.Errorf("request %.20q: expected do, term, leader, step, read, whole, tail, view or session",
+		kind)
 }
 
 // sender is Replica.Do or Term.Do.
@@ -194,7 +199,8 @@ func (s *Server) do(ctx context.Context, send sender, command []byte, reply *Rep
 	}
 	switch {
 	case err == nil:
-		s.replica.View(func(j journal) { reply.Restored = j.content().restored })
+		// It only names the property in a violation, so a replica that has stopped may leave it out.
+		_, _ = s.replica.View(func(j journal) { reply.Restored = j.content().restored })
 		err = json.Unmarshal(result.Value, &reply.State)
 		reply.At, reply.Wrong = result.At, err != nil
 	case errors.Is(err, machine.ErrSessionExpired):

@@ -44,15 +44,34 @@ type job struct {
 	term *machine.Term
 }
 
+// lead ends with the replica.
+func (s *Server) lead() { _ = s.replica.Lead(context.Background(), s.work) }
+
 // work is the function of Lead.
 func (s *Server) work(ctx context.Context, t *machine.Term) error {
-	s.replica.View(func(j journal) {
+	_, err := s.replica.View(func(j journal) {
 		saw := len(j.content().entries)
 		s.job.Store(&job{journals.Job{Term: t.Number(), Began: time.Now().UnixNano(), Saw: saw}, t})
 	})
 	<-ctx.Done()
 	s.job.Store(nil)
-	return nil
+	return err
+}
+
+// asLeader sends a command as a program on a Raft library would.
+func (s *Server) asLeader(ctx context.Context, command []byte, reply *Reply) error {
+	reply.Job = journals.Job{}
+	t, err := s.replica.AsLeader(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = s.replica.View(func(j journal) {
+		reply.Job = journals.Job{Term: t.Number(), Saw: len(j.content().entries), Leader: true}
+	})
+	if err != nil {
+		return err
+	}
+	return s.do(ctx, t.Do, command, reply)
 }
 
 // skew is the error of a clock, until a time.

@@ -180,7 +180,8 @@ func (e *Engine) read(ctx context.Context, see func(*items.State)) error {
 // Watch implements kv.Engine. Every item that see gets is decided.
 func (e *Engine) Watch(see func(key string, item kv.Item)) {
 	e.see.Store(&see)
-	e.replica.View(func(s *items.State) {
+	// A replica without a state has no items yet, and one that has stopped has no watchers.
+	_, _ = e.replica.View(func(s *items.State) {
 		for key, item := range s.All() {
 			see(key, item)
 		}

@@ -174,7 +174,8 @@ func (w *writer) send(replica *machine.Replica[*items.State], groups []*queue.Gr
 		return
 	}
 	w.clock.read(replica.Status)
-	replica.View(func(s *items.State) {
+	// The items are only a guess, which Apply checks. So a group does without them if there is no state.
+	_, _ = replica.View(func(s *items.State) {
 		for _, g := range groups {
 			g.Load(s)
 		}

@@ -46,6 +46,9 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if terms {
 		h.work()
 	}
+	if terms && hasLeaders(seed) {
+		h.lead()
+	}
 	if terms && !c.Joins { // The checks of the steward assume that the faults have ended.
 		h.encore = h.endure
 	}

@@ -56,6 +56,27 @@ func (h *hunt) work() {
 	})
 }
 
+// hasLeaders reports whether a random run with terms also has callers of AsLeader.
+func hasLeaders(seed uint64) bool { return seed%32 == 13 }
+
+// lead lets each process that takes itself for the leader send a command, again and again.
+func (h *hunt) lead() {
+	h.sometimes(2*h.config.Broadcasts, func(process.ID) {
+		for r := range h.up() {
+			h.asLeader(r.Self(), nil)
+		}
+	})
+}
+
+// asLeader sends a new command by AsLeader, if the process leads. Done may be nil.
+func (c *cluster) asLeader(p process.ID, done func(state.Outcome)) {
+	c.at(p, func(r *rig.Replica) {
+		r.AsLeader(func(term uint64) {
+			c.World.At(0, func() { c.submit(p, done, c.inTerm(term)) })
+		})
+	})
+}
+
 // inTerm makes a new command of a term.
 func (c *cluster) inTerm(term uint64) state.Entry {
 	return state.InTerm(term, c.entry(state.Ticket{}).Command)
@@ -111,6 +132,7 @@ func termScripts() []termScript {
 		{"trap A11: candidates lose touch with a holder that is up", steadyHolder},
 		{"trap A12: the processes are upgraded one by one, and one goes back", upgrade},
 		{"a replica restarts on an image with a term and the agreed time", restartInTerm},
+		{"the command of a leader that is cut off arrives after that of the next leader", lateLeader},
 	}
 }
 
@@ -149,6 +171,27 @@ func lateCommand(c *cluster, _ map[process.ID]uint32) {
 	c.submit(c.third, nil, c.inTerm(old))
 	c.do(c.second, c.inTerm(c.win(c.second)))
 	c.World.Isolate(c.third, false)
+}
+
+// lateLeader has no campaign. Another process need not take over: in some variants, one alone can go on.
+func lateLeader(c *cluster, _ map[process.ID]uint32) {
+	write := func(processes ...process.ID) (applied bool) {
+		for tries := 0; tries < 16 && !applied; tries++ {
+			for _, p := range processes {
+				c.asLeader(p, func(o state.Outcome) { applied = applied || o.Status == state.Applied })
+			}
+			c.Await(moment, func() bool { return applied })
+		}
+		return applied
+	}
+	c.do(c.leader, c.entry(state.Ticket{})) // Its stamp lets terms begin.
+	if !write(c.leader, c.second, c.third) {
+		return // Among liars, terms begin only with a campaign.
+	}
+	c.World.Isolate(c.leader, true)
+	c.asLeader(c.leader, nil)
+	write(c.second, c.third)
+	c.World.Isolate(c.leader, false)
 }
 
 func steadyHolder(c *cluster, _ map[process.ID]uint32) {

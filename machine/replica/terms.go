@@ -82,7 +82,7 @@ func (p *Part) followTerm(v view) {
 	if o.watched != t.Number {
 		o.watched, o.doubt, o.probed = t.Number, 0, 0
 	}
-	own := t.Holder == p.net.Self() && t.Incarnation == p.stances.incarnation && t.Number > o.left
+	own := t.HeldBy(p.net.Self(), p.stances.incarnation) && t.Number > o.left
 	switch {
 	case o.holds > 0:
 		if t.Number > o.holds {

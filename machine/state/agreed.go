@@ -29,6 +29,11 @@ type Term struct {
 	Incarnation process.Incarnation
 }
 
+// HeldBy reports whether an incarnation has claimed the term.
+func (t Term) HeldBy(p process.ID, i process.Incarnation) bool {
+	return t.Holder == p && t.Incarnation == i
+}
+
 // Now is the agreed time in UTC, or the zero time before the first stamp.
 func (a Agreed) Now() time.Time {
 	if a.Time == 0 {

@@ -97,7 +97,7 @@ func openViewing(_ context.Context, s bench.Setup) (Store, error) {
 	return viewingStore{r}, err
 }
 
-func (s viewingStore) Read(_ context.Context, key uint64) (value uint64, _ error) {
-	s.View(func(m tableMachine) { value = m.Table[key] })
-	return value, nil
+func (s viewingStore) Read(_ context.Context, key uint64) (value uint64, err error) {
+	_, err = s.View(func(m tableMachine) { value = m.Table[key] })
+	return value, err
 }

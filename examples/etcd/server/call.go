@@ -86,7 +86,9 @@ func (s *Server) applyWithin(
 	for bytes := firstRoom; ; {
 		err := call.Await(ctx, copies*bytes)
 		if err == nil && !s.limited.Load() { // In version 1, only this check protects the other processes.
-			s.replica.View(func(state *store.Store) { err = state.Admit(request, bytes) })
+			if unseen := s.view(ctx, func(m *store.Store) { err = m.Admit(request, bytes) }); unseen != nil {
+				return s.translate(ctx, unseen)
+			}
 		}
 		if err == nil {
 			err = s.apply(waiting, store.Within(slices.Clip(command), bytes), empty)
@@ -167,16 +169,14 @@ func readHere[R response](
 
 // view is Replica.View, but waits while the replica has no valid state.
 func (s *Server) view(ctx context.Context, see func(*store.Store)) error {
-	for seen := false; !seen; {
+	for {
 		if err := s.replica.Wait(ctx, tob.Position{}); err != nil {
 			return err
 		}
-		s.replica.View(func(state *store.Store) {
-			seen = true
-			see(state)
-		})
+		if _, err := s.replica.View(see); !errors.Is(err, machine.ErrNoState) {
+			return err
+		}
 	}
-	return nil
 }
 
 // translate returns etcd's error for one of the replica. The context is that of the client.

@@ -34,7 +34,7 @@ func (s *Server) lead(ctx context.Context, term *machine.Term) error {
 		}
 		rewound, before = rewound || before.TimeAhead > 0 || status.Time.Before(before.Time), status
 		var due []store.Request
-		s.replica.View(func(state *store.Store) {
+		_, err = s.replica.View(func(state *store.Store) {
 			if rewound {
 				due = shorten(state, status.Clock.Add(status.TimeAhead))
 				rewound = len(due) > 0
@@ -43,7 +43,7 @@ func (s *Server) lead(ctx context.Context, term *machine.Term) error {
 		})
 		last := len(due) - 1
 		if last < 0 {
-			return nil
+			return err
 		}
 		for _, request := range due[:last] {
 			if err := term.Submit(ctx, store.Encode(request), nil); err != nil {
@@ -82,9 +82,9 @@ func (s *Server) due(state *store.Store, now time.Time, mayExpire bool) (request
 // Each process sends its own, because one that has restored an image has less to free than the others.
 func (s *Server) sweep(ctx context.Context) error {
 	for {
-		swept := true
-		if s.replica.View(func(state *store.Store) { swept = state.Swept() }); swept {
-			return nil
+		var swept bool
+		if err := s.view(ctx, func(state *store.Store) { swept = state.Swept() }); err != nil || swept {
+			return err
 		}
 		if _, err := s.replica.Do(ctx, store.Encode(store.Sweep{})); err != nil {
 			return err

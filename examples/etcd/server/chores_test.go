@@ -114,10 +114,11 @@ func TestAllReplicasFreeWhatKeepRevisionsCompacts(t *testing.T) {
 		full := c.servers[1].size()
 		pass(3 * time.Second)
 		for _, p := range c.Processes() {
-			c.servers[p].Replica().View(func(s *store.Store) {
+			_, err := c.servers[p].Replica().View(func(s *store.Store) {
 				require.EqualValues(t, 79, s.Compacted())
 				require.Equal(t, full/80*3, s.Size())
 			})
+			require.NoError(t, err)
 		}
 	})
 }

@@ -73,7 +73,9 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 		RaftIndex: uint64(max(replica.Next, 1) - 1), RaftAppliedIndex: uint64(max(replica.Applied, 1) - 1),
 		DbSize: size, DbSizeInUse: size, DbSizeQuota: s.config.QuotaBytes, RaftTerm: 1,
 	}
-	s.replica.View(func(state *store.Store) { r.Header.Revision = state.Revision() })
+	if _, err := s.replica.View(func(m *store.Store) { r.Header.Revision = m.Revision() }); err != nil {
+		r.Errors = append(r.Errors, err.Error())
+	}
 	for _, m := range n.Members() {
 		r.IsLearner = r.IsLearner || m.ID == n.ID() && !votes(m)
 	}

@@ -53,7 +53,7 @@ var errorTypes = map[string]error{
 
 	"machine.BlockedError": new(machine.BlockedError), "machine.DiffersError": new(machine.DiffersError),
 	"machine.DisputeError": new(machine.DisputeError), "machine.PanicError": new(machine.PanicError),
-	"machine.TooOldError": new(machine.TooOldError),
+	"machine.TooOldError": new(machine.TooOldError), "machine.NotLeaderError": new(machine.NotLeaderError),
 
 	"client.AddressError": new(client.AddressError), "client.AnswerError": new(client.AnswerError),
 	"client.NoQuorumError": new(client.NoQuorumError), "client.RefusedError": new(client.RefusedError),

@@ -56,8 +56,8 @@
 // In a MachineRound the processes run package journal. Clients send commands, with and without sessions, and
 // read after each. One replica at a time may lose its state, until it has answered a read again.
 //
-// Each replica calls Lead, and has a client for its job. The faults Upgrade and Clock change versions and
-// Config.Clock. The clock of the operating system never steps.
+// Each replica has a client that sends commands by the job of Lead, by AsLeader, or by both. The faults
+// Upgrade and Clock change versions and Config.Clock. The clock of the operating system never steps.
 //
 // TT4, TT6 and TT9 to TT14 hold as above, but the votes of a Durable machine add nothing to TT13. After the
 // faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4, SM6,

@@ -173,7 +173,7 @@ func (r *replicas) call(s *session, lane *int, q request, timeout time.Duration)
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
 	o := journals.Operation{Kind: q.kind, Client: *lane, Process: s.process, Value: q.value}
-	if q.kind == journal.InTerm {
+	if q.kind == journal.InTerm || q.kind == journal.AsLeader {
 		o.Kind, o.InTerm = journals.Do, true
 	}
 	o.Call = r.recorder.now()
@@ -184,7 +184,7 @@ func (r *replicas) call(s *session, lane *int, q request, timeout time.Duration)
 	}
 	o.Answer, o.Return = reply.Answer, r.recorder.now()
 	if o.InTerm && o.Outcome == journals.NoEffect && o.Job.Term == 0 {
-		return reply, nil // The replica has no job, so it has sent nothing.
+		return reply, nil // The replica has no term, so it has sent nothing.
 	}
 	if o.Kind == journals.Do && o.Outcome == journals.Unknown {
 		*lane = r.recorder.lane()

@@ -17,14 +17,18 @@ import (
 // nearBy is how far the agreed time may be from the true one.
 const nearBy = 2 * time.Second
 
-// employer returns a client that keeps the job of one replica busy, whenever that holds a term.
+// employer returns a client that sends commands in the terms of one replica. By the seed, it uses the job of
+// Lead, AsLeader, or both in turn. A replica calls Lead only once its job is asked for.
 func (r *replicas) employer(m *member) func(context.Context) error {
 	const others = 2 // The closer and the two witnesses have the numbers from Clients on.
 	c := &commander{chooser: newChooser(r.round, r.Clients+others+int(m.id), []*member{m}), replicas: r}
+	kinds := [][]journals.Kind{
+		{journal.InTerm}, {journal.InTerm, journal.AsLeader}, {journal.InTerm}, {journal.AsLeader},
+	}[r.Seed/2%4]
 	return func(ctx context.Context) (err error) {
 		for err == nil && wait(ctx, longestThink) {
 			c.sent++
-			_, err = c.once(request{kind: journal.InTerm, value: newValue(c.number, c.sent, 0)})
+			_, err = c.once(request{kind: kinds[c.sent%len(kinds)], value: newValue(c.number, c.sent, 0)})
 		}
 		return err
 	}

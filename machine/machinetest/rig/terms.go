@@ -40,6 +40,29 @@ func (r *Replica) Campaign() {
 	})
 }
 
+// AsLeader calls use with a term if the process leads, as machine.AsLeader does. It claims at most once.
+func (r *Replica) AsLeader(use func(term uint64)) {
+	t := r.part.TOB()
+	if leader, _ := t.Leader.Leader(); leader != r.Self() || !r.Serving() {
+		return
+	}
+	take := func() (own bool) {
+		term := r.Agreed().Term
+		own = !r.locked && term.HeldBy(r.Self(), t.Incarnation)
+		if own {
+			r.note(Takes{term.Number, r.Ledger().Len()})
+			use(term.Number)
+		}
+		return own
+	}
+	if take() {
+		return
+	}
+	r.Submit([]state.Entry{state.Claim(r.Agreed().Term.Number)}, func([]state.Outcome) {
+		r.Host().Clock.After(0, func() { take() }) // The outcome comes before the trail shows the term.
+	})
+}
+
 // Withdraw ends the campaign or the term.
 func (r *Replica) Withdraw() {
 	if o := &r.office; o.seeks {

@@ -3,6 +3,7 @@ package rig
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -13,6 +14,9 @@ type Holds struct {
 	Term     uint64
 	Commands int
 }
+
+// Takes is the fact that a leader gets a term for a request. Unlike a job, it may get one term many times.
+type Takes Holds
 
 // Sends is the fact that the job of a term sends a command.
 type Sends struct {
@@ -39,6 +43,7 @@ type Gets struct {
 }
 
 func (f Holds) String() string   { return fmt.Sprintf("begins term %d", f.Term) }
+func (f Takes) String() string   { return fmt.Sprintf("leads in term %d", f.Term) }
 func (f Sends) String() string   { return fmt.Sprintf("sends %s in term %d", f.Command, f.Term) }
 func (f Refuses) String() string { return fmt.Sprintf("answers that %s is fenced", f.Command) }
 func (f Knows) String() string   { return fmt.Sprintf("has version %d", f.Version) }
@@ -50,6 +55,9 @@ func (f Gets) String() string {
 
 // Judge is process.Fact.
 func (Holds) Judge() process.Judge { return &termsJudge{} }
+
+// Judge is process.Fact.
+func (Takes) Judge() process.Judge { return &termsJudge{} }
 
 // Judge is process.Fact.
 func (Sends) Judge() process.Judge { return &termsJudge{} }
@@ -69,6 +77,8 @@ func endOfTime() time.Time { return time.Unix(0, math.MaxInt64) }
 // termsJudge checks SM6 and SM7. It knows terms only from what jobs see and send.
 type termsJudge struct {
 	jobs    []Holds
+	taken   []Holds // The first Takes of each term.
+	holders map[uint64]process.ID
 	sent    map[string]uint64
 	refused map[string]bool
 	got     map[string]Gets
@@ -80,7 +90,7 @@ type termsJudge struct {
 // Checks is process.NamingJudge.
 func (*termsJudge) Checks(f process.Fact) []string {
 	switch f.(type) {
-	case Holds, Refuses:
+	case Holds, Takes, Refuses:
 		return []string{Fenced}
 	case Gets:
 		return []string{Agreed}
@@ -97,9 +107,12 @@ func (j *termsJudge) See(p process.ID, f process.Fact, fail failure) {
 			}
 		}
 		j.jobs = append(j.jobs, f)
-		for _, command := range j.order {
-			j.fences(f, command, fail)
+		j.begins(p, f, fail)
+	case Takes:
+		if !slices.ContainsFunc(j.taken, func(t Holds) bool { return t.Term == f.Term }) {
+			j.taken = append(j.taken, Holds(f))
 		}
+		j.begins(p, Holds(f), fail)
 	case Sends:
 		set(&j.sent, f.Command, f.Term)
 	case Refuses:
@@ -112,12 +125,22 @@ func (j *termsJudge) See(p process.ID, f process.Fact, fail failure) {
 		set(&j.had, p, max(j.had[p], f.Version))
 	case Gets:
 		j.agrees(p, f, fail)
-		for _, job := range j.jobs {
+		for _, job := range slices.Concat(j.jobs, j.taken) {
 			j.fences(job, f, fail)
 		}
 		if j.refused[f.Command] || f.Term > 0 && f.Term != j.sent[f.Command] {
 			fail(Fenced, "%v %v, but it was refused, or not sent in that term", p, f)
 		}
+	}
+}
+
+// begins checks that a term belongs to one process, which has seen the commands of earlier terms so far.
+func (j *termsJudge) begins(p process.ID, job Holds, fail failure) {
+	if holder := first(&j.holders, job.Term, p); holder != p {
+		fail(Fenced, "%v %v, which %v has had", p, job, holder)
+	}
+	for _, command := range j.order {
+		j.fences(job, command, fail)
 	}
 }
 

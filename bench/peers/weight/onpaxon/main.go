@@ -48,7 +48,7 @@ func (r replica) Set(key, value string) error {
 }
 
 func (r replica) Get(key string) (value string) {
-	r.View(func(m items) { value = m[key] })
+	_, _ = r.View(func(m items) { value = m[key] }) // The caller asks until it sees its value.
 	return value
 }
 
