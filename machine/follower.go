@@ -27,6 +27,10 @@ type Follower struct{ host *host }
 // The directory may also be one of Begin. The cluster must then have the name that "paxon backup --verify"
 // prints, or the error is a *node.ConfigError.
 func Follow(c Config, m Machine) (*Follower, error) {
+	var err error
+	if c.Node, _, err = c.Node.Recall(); err != nil {
+		return nil, c.abandon(err)
+	}
 	if c.Node.Byzantine() {
 		return nil, c.abandon(errors.New("machine: Follow with a variant that has liars: expected Open"))
 	}

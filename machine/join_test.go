@@ -92,3 +92,36 @@ func TestANewcomerOfARestoredClusterBeginsWithoutAState(t *testing.T) {
 		require.Zero(c.t, s.Applied)
 	})
 }
+
+// No edit has spread the addresses before the first restart, and the variant is not the default.
+func TestReplicasOpenFromTheirDirectories(t *testing.T) {
+	var member *node.Node
+	started := map[process.ID]bool{}
+	run(t, nodetest.Config{Variant: "multi", Spares: 1}, func(c *machine.Config, _ *counter) {
+		n, id := &c.Node, c.Node.Process
+		if started[id] {
+			n.Cluster, n.Process, n.Peers, n.Join, n.Variant = "", 0, nil, false, ""
+		} else if n.Join {
+			n.Cluster, n.Process, n.Peers, n.Join = "", 0, nil, false
+			n.JoinAs, n.Joining.Ask = nodetest.Address(4), member.Admit
+		}
+		started[id] = true
+	}, func(c *cluster) {
+		restartAll := func() {
+			all := c.Running()
+			c.PowerFailure(all...)
+			for _, id := range all {
+				c.Start(id)
+			}
+		}
+		c.do(c.at[1], "a", 1)
+		restartAll()
+		c.do(c.at[2], "a", 2)
+		member = c.Node(2)
+		c.Start(4)
+		c.do(c.at[4], "a", 3)
+		restartAll()
+		c.do(c.at[4], "a", 4)
+		c.agree(map[string]int{"a": 4}, 1, 2, 3, 4)
+	})
+}

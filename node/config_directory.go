@@ -68,6 +68,7 @@ func (c Config) identity(variant, records string, signer *secure.Signer) storage
 	return storage.Identity{
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
+		Addresses: c.peersText(),
 	}
 }
 

@@ -59,6 +59,9 @@ func (s *Storage) agree(id Identity) error {
 	if err := s.compare(f, id.facts()...); err != nil {
 		return err
 	}
+	if err := s.noteAddresses(id.Addresses); err != nil {
+		return err
+	}
 	if id.Founds && f.Agreed[agreedFounding] == Outside {
 		if err := s.writeCharter(Charter{Waits: true}, s.startsSoFar()); err != nil {
 			return err

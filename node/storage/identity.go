@@ -36,6 +36,8 @@ type Identity struct {
 	// Members has the processes of the cluster, in ascending order and separated by ", ". Limits is a text
 	// with the limits that they have in common. Either may be empty: then it may change.
 	Members, Limits string
+	// Addresses is a text that says where the processes are. It is not compared: Recall returns the last one.
+	Addresses string
 	// Keys names the public keys of the processes. It is empty if they sign nothing.
 	Keys string
 	// Founds says that the process is a founder, whose first start waits for the others: see Charter.
