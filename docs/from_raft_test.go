@@ -7,6 +7,7 @@ import (
 	"io"
 	"log/slog"
 	"math/rand/v2"
+	"net/http/httptest"
 	"regexp"
 	"strings"
 	"testing"
@@ -18,6 +19,7 @@ import (
 	"paxon/machine"
 	"paxon/machine/machinetest"
 	"paxon/node"
+	"paxon/node/api"
 	"paxon/node/secure"
 	"paxon/process"
 )
@@ -32,31 +34,60 @@ func own(ctx context.Context, r *machine.Replica[store], name string) error {
 	})
 }
 
-type store map[string]string
-
-func (m store) Apply(c machine.Command) []byte {
-	key, value, _ := strings.Cut(string(c.Bytes), "=")
-	m[key] = value
-	return nil
-}
-
-func (m store) Snapshot() (machine.Snapshot, error) { return machine.MapImage(m), nil }
-func (m store) Restore(r io.Reader) error           { return machine.RestoreMap(m, r) }
-
-func configure(dir, secretFile string, id process.ID, peers map[process.ID]string) node.Config {
-	return node.Config{
-		Cluster: "store", Process: id, Peers: peers, Dir: dir,
-		TLS: secure.Files{Secret: secretFile}, Slog: slog.Default(),
+func set(ctx context.Context, r *machine.Replica[store], key, value string) (old string, err error) {
+	ctx, cancel := context.WithTimeout(ctx, 10*time.Second) // Without a majority, a command waits.
+	defer cancel()
+	t, err := r.AsLeader(ctx) // It replaces State() == raft.Leader.
+	if err != nil {
+		return "", err // A *machine.NotLeaderError names the leader.
 	}
-}
-
-func open(c node.Config) (*machine.Replica[store], error) {
-	return machine.Open(machine.Config{Node: c, FirstVersion: 1}, store{})
+	result, err := t.Do(ctx, []byte(key+"="+value)) // It replaces Apply.
+	old, _ = result.Local.(string)                  // It replaces Response().
+	return old, err
 }
 
 func get(ctx context.Context, r *machine.Replica[store], key string) (value string, err error) {
 	err = r.Read(ctx, func(m store) { value = m[key] })
 	return value, err
+}
+
+func getStale(r *machine.Replica[store], key string) (value string, err error) {
+	_, err = r.View(func(m store) { value = m[key] })
+	return value, err
+}
+
+type store map[string]string
+
+func (m store) ApplyAndReply(c machine.Command) (result []byte, local any) {
+	key, value, _ := strings.Cut(string(c.Bytes), "=")
+	old := m[key]
+	m[key] = value
+	return nil, old
+}
+
+func (m store) Apply(c machine.Command) []byte {
+	result, _ := m.ApplyAndReply(c)
+	return result
+}
+
+func (m store) Snapshot() (machine.Snapshot, error) { return machine.MapImage(m), nil }
+func (m store) Restore(r io.Reader) error           { return machine.RestoreMap(m, r) }
+
+// open starts a process. At its first start it joins by the URLs of some members, or else is a founder.
+func open(dir, name, address, secretFile string, members ...string) (*machine.Replica[store], error) {
+	own := node.Config{Dir: dir, Name: name, JoinAs: address, TLS: secure.Files{Secret: secretFile}}
+	c, started, err := own.Recall()
+	switch {
+	case err != nil:
+		return nil, err
+	case started: // The directory knows the cluster.
+	case len(members) > 0:
+		c.Joining.Via = members
+	default:
+		c.Cluster, c.Process, c.Peers = "store", 1, map[process.ID]string{1: address}
+	}
+	c.Slog = slog.Default()
+	return machine.Open(machine.Config{Node: c, FirstVersion: 1}, store{})
 }
 
 // shards has the same names at all processes. A command is a name, a slash, and the command of that machine.
@@ -100,7 +131,7 @@ func (m shards) Restore(r io.Reader) error {
 
 func TestThePageForRaftUsersShowsCompiledCode(t *testing.T) {
 	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(fileText(t, "from-raft.md"), -1)
-	require.Len(t, blocks, 3)
+	require.Len(t, blocks, 5)
 	for _, block := range blocks {
 		require.Contains(t, fileText(t, "from_raft_test.go"), block[1])
 	}
@@ -109,7 +140,7 @@ func TestThePageForRaftUsersShowsCompiledCode(t *testing.T) {
 func TestThePortedStoreGetsAnOwner(t *testing.T) {
 	free, err := ports.Free(1)
 	require.NoError(t, err)
-	r, err := open(configure(t.TempDir(), "", 1, map[process.ID]string{1: free[0]}))
+	r, err := open(t.TempDir(), "a", free[0], "")
 	require.NoError(t, err)
 	require.NoError(t, r.Node().Init())
 	ended := make(chan error, 1)
@@ -120,6 +151,44 @@ func TestThePortedStoreGetsAnOwner(t *testing.T) {
 	}, time.Minute, time.Millisecond)
 	require.NoError(t, r.Close())
 	require.ErrorIs(t, <-ended, machine.ErrClosed)
+}
+
+func TestThePortedStoreGrowsAndRestarts(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	free, err := ports.Free(2)
+	require.NoError(t, err)
+	dirs := []string{t.TempDir(), t.TempDir()}
+	start := func(i int, members ...string) *machine.Replica[store] {
+		r, err := open(dirs[i], fmt.Sprint("n", i), free[i], "", members...)
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = r.Close() })
+		return r
+	}
+	founder := start(0)
+	require.NoError(t, founder.Node().Init())
+	require.NoError(t, founder.Node().AwaitLeader(ctx))
+	for _, expected := range []string{"", "v"} {
+		old, err := set(ctx, founder, "k", "v")
+		require.NoError(t, err)
+		require.Equal(t, expected, old)
+	}
+	member := httptest.NewServer(api.NewReplica(founder))
+	defer member.Close()
+	newcomer := start(1, member.URL)
+	require.NoError(t, newcomer.Node().AwaitMembers(ctx, func(all []node.Member) bool {
+		return len(all) == 2 && all[1].Role == node.RoleMember
+	}))
+	require.NoError(t, newcomer.Close())
+	require.NoError(t, founder.Close())
+	_, err = getStale(newcomer, "k")
+	require.ErrorIs(t, err, machine.ErrClosed)
+
+	for _, r := range []*machine.Replica[store]{start(0), start(1)} {
+		value, err := get(ctx, r, "k")
+		require.NoError(t, err)
+		require.Equal(t, "v", value)
+	}
 }
 
 func TestShardsInTheSimulator(t *testing.T) {
