@@ -70,8 +70,9 @@ func TestTheConfigurationsInGoRunBeyondLoopback(t *testing.T) {
 	}
 	var founder *machine.Replica[store]
 	for id, port := range listeners {
-		c := configure(t.TempDir(), secretFile, id, peers)
-		c.APITokens = []string{"token"}
+		c, err := configure(t.TempDir(), id.String(), peers[id], secretFile)
+		require.NoError(t, err)
+		c.Process, c.Peers, c.APITokens = id, peers, []string{"token"}
 		founder = openExposed(t, c, port)
 		require.True(t, founder.Node().AwaitsInit())
 	}

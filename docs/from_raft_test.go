@@ -73,13 +73,13 @@ func (m store) Apply(c machine.Command) []byte {
 func (m store) Snapshot() (machine.Snapshot, error) { return machine.MapImage(m), nil }
 func (m store) Restore(r io.Reader) error           { return machine.RestoreMap(m, r) }
 
-// open starts a process. At its first start it joins by the URLs of some members, or else is a founder.
-func open(dir, name, address, secretFile string, members ...string) (*machine.Replica[store], error) {
+// configure describes a process. At its first start it joins by the URLs of members, or else is a founder.
+func configure(dir, name, address, secretFile string, members ...string) (node.Config, error) {
 	own := node.Config{Dir: dir, Name: name, JoinAs: address, TLS: secure.Files{Secret: secretFile}}
 	c, started, err := own.Recall()
 	switch {
 	case err != nil:
-		return nil, err
+		return c, err
 	case started: // The directory knows the cluster.
 	case len(members) > 0:
 		c.Joining.Via = members
@@ -87,6 +87,10 @@ func open(dir, name, address, secretFile string, members ...string) (*machine.Re
 		c.Cluster, c.Process, c.Peers = "store", 1, map[process.ID]string{1: address}
 	}
 	c.Slog = slog.Default()
+	return c, nil
+}
+
+func open(c node.Config) (*machine.Replica[store], error) {
 	return machine.Open(machine.Config{Node: c, FirstVersion: 1}, store{})
 }
 
@@ -140,7 +144,9 @@ func TestThePageForRaftUsersShowsCompiledCode(t *testing.T) {
 func TestThePortedStoreGetsAnOwner(t *testing.T) {
 	free, err := ports.Free(1)
 	require.NoError(t, err)
-	r, err := open(t.TempDir(), "a", free[0], "")
+	c, err := configure(t.TempDir(), "a", free[0], "")
+	require.NoError(t, err)
+	r, err := open(c)
 	require.NoError(t, err)
 	require.NoError(t, r.Node().Init())
 	ended := make(chan error, 1)
@@ -160,7 +166,9 @@ func TestThePortedStoreGrowsAndRestarts(t *testing.T) {
 	require.NoError(t, err)
 	dirs := []string{t.TempDir(), t.TempDir()}
 	start := func(i int, members ...string) *machine.Replica[store] {
-		r, err := open(dirs[i], fmt.Sprint("n", i), free[i], "", members...)
+		c, err := configure(dirs[i], fmt.Sprint("n", i), free[i], "", members...)
+		require.NoError(t, err)
+		r, err := open(c)
 		require.NoError(t, err)
 		t.Cleanup(func() { _ = r.Close() })
 		return r

@@ -47,7 +47,7 @@ func (j judge) jobs() (reason string) {
 			return fmt.Sprintf("SM6 Fenced: %v has the job %+v, and %v the job %+v: expected one in a term",
 				earlier.Process, job, o.Process, o.Job)
 		}
-		if held && earlier.Process != o.Process {
+		if held && earlier.Process != o.Process && (earlier.Job.Leader || o.Job.Leader) {
 			return fmt.Sprintf("SM6 Fenced: %v and %v have term %d: expected one process in a term",
 				earlier.Process, o.Process, o.Job.Term)
 		}
