@@ -74,9 +74,9 @@ func TestOnlyStampRaisesTheFormat(t *testing.T) {
 func TestALaterFormatIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	s := openTest(t, fs)
-	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = markedVersion + 1 }))
+	require.NoError(t, s.identity.change(func(f *identityFile) { f.Format = originVersion + 1 }))
 	require.NoError(t, s.Close())
-	const refusal = "format 5, not to format 2 to 4: keep the directory"
+	const refusal = "format 6, not to format 2 to 5: keep the directory"
 	_, err := Open(testDir, testIdentity, testOptions(fs))
 	require.ErrorContains(t, err, refusal)
 	_, err = OpenStopped(testDir, testOptions(fs))

@@ -134,6 +134,15 @@ func (w *chunkWriter) closeChunk(ifFirst, otherwise byte) {
 	binary.LittleEndian.PutUint32(c, chunkChecksum(c[6:]))
 }
 
+// witness writes a chunk without payload behind the end, which says how far the file is durable. It belongs
+// to no record, and the next one overwrites it. Nothing may be gathered.
+func (w *chunkWriter) witness() {
+	w.openChunk()
+	w.closeChunk(chunkMiddle, chunkMiddle)
+	w.flush()
+	w.offset -= headerBytes
+}
+
 // flush writes what was gathered. No chunk may be open.
 func (w *chunkWriter) flush() {
 	if w.err == nil && len(w.buf) > 0 {

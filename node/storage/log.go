@@ -28,15 +28,18 @@ type forcedLog struct {
 	headerOnly    bool // The active segment has only its header and copied records.
 	headerPending bool // The header of the active segment is not yet durable.
 	remains       bool // A crash left chunks behind the end of the active segment.
+	stale         bool // Open has found other bytes than zeros there.
+	zeroed        bool // The disk has only zeros there.
+	padded        bool // The active segment overwrites a used file, so each force ends with a page.
+	tight         bool // When it began, the disk had no room for a quarter more of the log.
 	nextAsked     bool // The file of the next segment was asked for, or the disk had no room for it.
 	truncated     bool // First has moved since freeTruncated.
 
 	firstBytes int64 // The length of the first segment.
 	knownBytes int64 // The fileBytes of the watermark that Open has found.
 
-	// onDurable gets how far the log is durable. It is called after the first force of each segment, and
-	// at checkpoints of the history.
-	onDurable  func(m watermark, newSegment bool)
+	// onDurable gets how far the log is durable, at checkpoints of the history.
+	onDurable  func(m watermark)
 	checkpoint bool // The next force is one of these.
 	// noteNow is onDurable, but waits until the watermark is durable. It is nil for a crash-stop process.
 	noteNow func(m watermark) error
@@ -46,31 +49,34 @@ type forcedLog struct {
 	inRecord bool // A record of w is open.
 	// smallForces is how many bytes of the active segment came with small forces, or before this start.
 	smallForces int64
+	forces      int64 // Of the active segment. Each page from before this start counts as one.
+	padding     int64 // So many bytes of the active segment are padding.
 	// forced is the watermark at the last force of this start. A segment that was begun since may be lost.
 	forced watermark
 
 	fsyncs   fsyncTimer
 	progress *progress
 	trail    trail
+	garbled  error // The damage before which the log ends, with Options.upToGarbage.
 }
 
 // openLog recovers the log in dir. It changes nothing that can be read. The caller must call startWriting
 // before it adds anything.
 func openLog(
-	fs vfs.FS, dir string, opts Options, known watermark, onDurable func(m watermark, newSegment bool),
+	fs vfs.FS, dir string, opts Options, known watermark, onDurable func(m watermark),
 ) (*forcedLog, error) {
 	r, err := recoverLog(fs, dir, known, opts.Reading)
-	if err != nil {
+	if err != nil && (!r.garbled || !opts.upToGarbage) {
 		return nil, err
 	}
 	l := &forcedLog{
 		fs: fs, dir: dir, size: opts.firstBytes, firstBytes: opts.firstBytes, onDurable: onDurable,
 		spares: spares{
 			fs: fs, dir: dir, size: opts.SegmentBytes, max: opts.Spares,
-			unfilled: opts.Unforced || opts.Volatile, direct: opts.direct,
+			unfilled: opts.Unforced || opts.Volatile, direct: opts.direct, paddedBytes: opts.paddedBytes,
 		},
 		files: &handles{fs: fs, dir: dir, most: openSegments},
-		live:  r.live, first: r.first, active: &segment{},
+		live:  r.live, first: r.first, active: &segment{}, stale: r.stale, garbled: err,
 	}
 	l.fsyncs.origin = time.Now()
 	l.progress = newProgress()
@@ -138,9 +144,9 @@ func (l *forcedLog) flush() error {
 	l.endRecord()
 	l.w.flush()
 	// With the header alone, startWriting may yet tidy the directory.
-	if l.halfFull() && !l.headerOnly && !l.nextAsked {
+	if (l.halfFull() || l.wasteful()) && !l.headerOnly && !l.nextAsked {
 		if l.nextAsked = true; l.hasRoom(l.nextSize()) {
-			l.spares.prepare(l.active.number+1, l.nextSize(), l.bulk())
+			l.spares.prepare(l.active.number+1, l.nextSize(), l.bulk(), !l.worthPadding())
 		} else {
 			l.reserve.warn()
 		}
@@ -177,9 +183,12 @@ func (l *forcedLog) endRecord() {
 // durable reports whether everything that was added is durable.
 func (l *forcedLog) durable() bool { return l.w.synced == l.w.position() }
 
-// sync makes durable what was added. If that is the header of a new segment, the files of unneeded
-// segments are free.
+// sync makes durable what was added.
 func (l *forcedLog) sync() error {
+	l.forces++
+	if l.padded {
+		l.pad()
+	}
 	if err := l.flush(); err != nil {
 		return err
 	}
@@ -193,15 +202,30 @@ func (l *forcedLog) sync() error {
 	}
 	l.w.synced = l.w.position()
 	l.forced = l.watermark()
-	if !l.headerPending {
-		if l.checkpoint {
-			l.onDurable(l.watermark(), false)
-			l.checkpoint = false
-		}
-		return nil
+	if l.headerPending {
+		return l.establish()
 	}
-	l.onDurable(l.watermark(), true)
+	if l.checkpoint {
+		l.onDurable(l.watermark())
+		l.checkpoint = false
+	}
+	return nil
+}
+
+// establish follows the first force of a segment. The file newest tells of the segment before that force is
+// done, because the next one may garble the header. The files of unneeded segments are then free.
+func (l *forcedLog) establish() error {
+	if l.noteNow != nil {
+		if err := l.noteNow(l.watermark()); err != nil {
+			return err
+		}
+	}
 	l.headerPending, l.checkpoint = false, false
+	if last := segmentOf(l.closed, l.active.number-1); last != nil && last.cutShort {
+		if err := l.trim(last.number, last.length); err != nil {
+			return err
+		}
+	}
 	for _, s := range l.unneeded {
 		l.files.forget(s.number)
 		if err := l.spares.recycle(fileName(s.number, segmentSuffix)); err != nil {

@@ -31,12 +31,13 @@ func TestSegmentsOutliveTheirListing(t *testing.T) {
 	}))
 	require.NoError(t, fs.MkdirAll("log", 0o755))
 	begun := uint32(0)
-	l, err := openLog(fs, "log", Options{SegmentBytes: 1 << 10}.withDefaults(), watermark{},
-		func(m watermark, _ bool) {
-			require.True(t, headerForced.Load())
-			begun = m.number
-		})
+	l, err := openLog(fs, "log", Options{SegmentBytes: 1 << 10}.withDefaults(), watermark{}, nil)
 	require.NoError(t, err)
+	l.noteNow = func(m watermark) error {
+		require.True(t, headerForced.Load())
+		begun = m.number
+		return nil
+	}
 	require.NoError(t, l.startWriting(0))
 	for i := range 200 {
 		forceEntries(t, l, entry{kind: kindPut, key: 1, value: patterned(100, byte(i))})
@@ -149,9 +150,9 @@ func TestNothingIsGotReadyWhileOpenTidies(t *testing.T) {
 	})
 }
 
-// The file newest tells of a segment before the first force of the next one is done, however slow that
-// file is.
-func TestNewestIsOneSegmentBehindAtMost(t *testing.T) {
+// The file newest tells of a segment before its first force is done, however slow that file is. The second
+// force writes the page of the header again.
+func TestNewestTellsOfASegmentAtItsFirstForce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		write, over := make(chan struct{}), make(chan struct{})
 		var opened atomic.Bool
@@ -187,7 +188,7 @@ func TestNewestIsOneSegmentBehindAtMost(t *testing.T) {
 			require.NoError(t, err)
 			require.True(t, forced)
 			newest := s.forcer.log.active.number
-			require.LessOrEqual(t, newest, toldNewest(t, fs)+2, "one is begun, and one durable")
+			require.LessOrEqual(t, newest, toldNewest(t, fs)+1, "one may be begun")
 		}
 		require.Greater(t, writes.Load(), int64(10))
 	})

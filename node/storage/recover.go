@@ -1,6 +1,8 @@
 package storage
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -15,6 +17,8 @@ type recovered struct {
 	first    uint64     // No batch of an instance below this one is needed.
 	proven   int64      // Up to here the last segment is known to be durable.
 	remains  bool       // A crash left chunks of the last segment behind its end.
+	stale    bool       // Other bytes than zeros are there.
+	garbled  bool       // It ends in garbage, which has taken nothing beyond one block.
 }
 
 // recovery reads a log, and changes nothing. Of the closed segments it reads only those that may have live
@@ -29,7 +33,8 @@ type recovery struct {
 }
 
 // recoverLog reads the log in dir. It must reach at least as far as known says. After each segment it
-// calls reading, if that is not nil, with how many were read and how many it must read.
+// calls reading, if that is not nil, with how many were read and how many it must read. If the result says
+// garbled, it comes with the error, and has the log up to the damage.
 func recoverLog(
 	fs vfs.FS, dir string, known watermark, reading func(segments, of int),
 ) (recovered, error) {
@@ -67,7 +72,7 @@ func recoverLog(
 		read(i + 1)
 	}
 	if err := r.readNewest(newest.number); err != nil {
-		return recovered{}, err
+		return r.recovered, err
 	}
 	read(len(newest.closed) + 1)
 	return r.recovered, nil
@@ -178,6 +183,28 @@ func (r *recovery) readNewest(number uint32) error {
 	if number == r.known.number {
 		r.proven, r.remains = r.known.end, r.known.remains
 	}
+	damage := r.checkEnd(f, number, end)
+	if _, corrupt := errors.AsType[*CorruptError](damage); damage != nil && !corrupt {
+		return damage
+	}
+	at, garbage, err := garbageAt(f, number, end)
+	if err != nil || !garbage {
+		return cmp.Or(err, damage)
+	}
+	if damage == nil && number == r.known.number && r.known.zeroed {
+		damage = r.corrupt(number, end, "the log ends in garbage, which no unfinished write leaves, "+
+			"so votes and acknowledged writes may be lost")
+	}
+	if damage != nil {
+		blockEnd := roundUp(at+1, blockBytes)
+		later, err := remainsOf(f, number, blockEnd)
+		r.garbled = err == nil && !later.contradict && r.proven <= blockEnd
+	}
+	return damage
+}
+
+// checkEnd returns a CorruptError if the newest segment was durable beyond its last readable record.
+func (r *recovery) checkEnd(f vfs.File, number uint32, end int64) error {
 	if end < r.proven {
 		return r.corrupt(number, end,
 			"no readable record, but by the file newest the segment was durable up to byte %d", r.proven)
@@ -187,20 +214,20 @@ func (r *recovery) readNewest(number uint32) error {
 		return err
 	}
 	r.proven = max(r.proven, synced)
-	some, err := r.checkRemains(f, number, end)
-	r.remains = r.remains || some
+	found, err := r.checkRemains(f, number, end)
+	r.remains, r.stale = r.remains || found.exist, found.stale
 	return err
 }
 
-// checkRemains reports whether a segment has chunks behind its last readable record. If one of them says
+// checkRemains returns what a segment has behind its last readable record. If one of those chunks says
 // that the segment was durable there, this is damage.
-func (r *recovery) checkRemains(f vfs.File, number uint32, end int64) (some bool, err error) {
+func (r *recovery) checkRemains(f vfs.File, number uint32, end int64) (remains, error) {
 	found, err := remainsOf(f, number, end)
 	if err == nil && found.contradict {
 		err = r.corrupt(number, end,
 			"no readable record, but by the chunk at byte %d there was one", found.offset)
 	}
-	return found.exist, err
+	return found, err
 }
 
 // readSegment adds a segment to the log, and applies its records up to limit.

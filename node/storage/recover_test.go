@@ -44,7 +44,7 @@ func newSample(t *testing.T, size, end int64, segments int) sample {
 	s := sample{fs: vfs.NewCrashableMem()}
 	require.NoError(t, s.fs.MkdirAll("log", 0o755))
 	opts := Options{SegmentBytes: size}.withDefaults()
-	l, err := openLog(s.fs, "log", opts, watermark{}, func(watermark, bool) {})
+	l, err := openLog(s.fs, "log", opts, watermark{}, func(watermark) {})
 	require.NoError(t, err)
 	require.NoError(t, l.startWriting(0))
 	for i := uint64(0); len(l.closed) < segments-1 || l.w.position() < end; i++ {

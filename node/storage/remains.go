@@ -12,6 +12,7 @@ type remains struct {
 	exist      bool  // There are some: a crash interrupted the force that wrote them.
 	contradict bool  // One says that the segment was durable beyond the end: this is damage, not a torn end.
 	offset     int64 // Of that one.
+	stale      bool  // Some byte behind the end is not zero, within a chunk or not.
 }
 
 // remainsOf looks for valid chunks at any position behind end. If it only followed chunks from the beginning
@@ -26,6 +27,7 @@ func remainsOf(r io.ReaderAt, number uint32, end int64) (found remains, err erro
 			return found, err
 		}
 		from := max(end-base, 0)
+		found.stale = found.stale || !isZero(block[min(from, int64(n)):n])
 		for p := from; p+headerBytes <= int64(n); p++ {
 			skip := bytes.Index(block[p+7:n], pattern[:])
 			if skip < 0 {
@@ -33,7 +35,8 @@ func remainsOf(r io.ReaderAt, number uint32, end int64) (found remains, err erro
 			}
 			p += int64(skip)
 			synced, ok := chunkAt(block[p:n])
-			found.exist = found.exist || ok
+			witness := base+p == end && block[p+6] == chunkMiddle
+			found.exist = found.exist || ok && !witness
 			if ok && synced > end {
 				found.contradict, found.offset = true, base+p
 				return found, nil

@@ -23,7 +23,7 @@ func (l *forcedLog) resume(proven int64) error {
 	l.file = file
 	end := l.active.length
 	l.w = chunkWriter{file: l.writer(), number: l.active.number, synced: end, offset: end}
-	l.smallForces = end
+	l.smallForces, l.forces = end, end/pageBytes
 	from := min(proven, end) / pageBytes * pageBytes
 	if err := rewrite(file, from, end); err != nil {
 		return err
@@ -77,6 +77,7 @@ func (l *forcedLog) startWriting(prepared int) error {
 		}
 	} else {
 		err = l.clearEnd()
+		l.zeroed = !l.spares.unfilled
 	}
 	if err == nil {
 		err = l.spares.tidy(l.has, l.active.number)
@@ -100,8 +101,8 @@ func (l *forcedLog) startWriting(prepared int) error {
 	return err
 }
 
-// clearEnd fills the rest of the active segment with zeros if old chunks of that segment are there. They
-// could be taken for a part of what is written next. It also does so if the file is shorter than a segment.
+// clearEnd fills the rest of the active segment with zeros if old bytes are there. They could be taken for
+// garbage, or for a part of what is written next. It also does so if the file is shorter than a segment.
 // That happens if it was begun without forces, or with a smaller size of segments.
 func (l *forcedLog) clearEnd() error {
 	info, err := l.file.Stat()
@@ -156,6 +157,7 @@ func (l *forcedLog) shrinkClosed() error {
 // watermark returns how far the log is durable.
 func (l *forcedLog) watermark() watermark {
 	m := watermark{number: l.active.number, end: l.w.synced, fileBytes: l.size, remains: l.remains}
+	m.zeroed = l.zeroed
 	if l.spares.unfilled {
 		m.fileBytes = 0
 	}

@@ -17,9 +17,10 @@ const (
 // rollsWith is the part of a segment, one in so many, that may be left over by a roll between two forces.
 const rollsWith = 16
 
-// rollEarly begins a new segment if little room is left, everything is durable, and the next file is
-// prepared. Then the header is forced together with what is added next. In the middle of a force, a new
-// segment would cost a force of its own. If nothing is added, the next Force forces the header alone.
+// rollEarly begins a new segment if little room is left or padding wastes it, everything is durable, and the
+// next file is prepared. Then the header is forced together with what is added next. In the middle of a
+// force, a new segment would cost a force of its own. If nothing is added, the next Force forces the header
+// alone.
 func (l *forcedLog) rollEarly() error {
 	if !l.rollIsDue() {
 		return nil
@@ -30,7 +31,7 @@ func (l *forcedLog) rollEarly() error {
 // rollIsDue reports whether rollEarly would begin a new segment.
 func (l *forcedLog) rollIsDue() bool {
 	nearlyFull := l.size-l.w.position() <= l.size/rollsWith
-	return nearlyFull && !l.headerOnly && l.durable() && l.spares.isPrepared()
+	return (nearlyFull || l.wasteful()) && !l.headerOnly && l.durable() && l.spares.isPrepared()
 }
 
 // roll closes the active segment, and begins the next one for an entry of so many bytes.
@@ -85,6 +86,7 @@ func (l *forcedLog) closeActive() error {
 		}
 	}
 	l.active.length = l.w.position()
+	l.active.cutShort = l.wasteful() && l.active.length < l.size-l.size/rollsWith
 	l.trail.closing()
 	file := l.file
 	l.file = nil
@@ -116,6 +118,9 @@ func (l *forcedLog) beginSegment(size, least int64) error {
 	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
 	l.w = chunkWriter{file: l.writer(), number: number, buf: l.w.buf[:0]}
 	l.smallForces, l.nextAsked = 0, false
+	l.forces, l.padding = 0, 0
+	l.tight = !l.reserve.fits(l.closedBytes / 4)
+	l.padded, l.zeroed = next.used, !next.used && !l.spares.unfilled
 	l.w.beginRecord()
 	_, _ = l.w.Write(l.header().encode())
 	l.w.endRecord()

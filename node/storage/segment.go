@@ -17,6 +17,7 @@ type segment struct {
 	liveRecords  int    // How many live puts and amendments it has,
 	liveBytes    int64  // and how many bytes they take.
 	lastInstance uint64 // The highest one whose batch or index record it has, 0 if there is none.
+	cutShort     bool   // It was closed early, and its file is trimmed once the next header is durable.
 }
 
 // needed reports whether the segment has a live record, or something of the history from instance first on.

@@ -21,6 +21,7 @@ type watermark struct {
 	end       int64  // So many bytes of that segment are durable. 0 if that is not known.
 	fileBytes int64  // The files of that and later segments are at least so long. 0 if that is not known.
 	remains   bool   // The disk may have old chunks of that segment behind its end, even if none can be read.
+	zeroed    bool   // The disk had only zeros behind that end, and nothing but the log has overwritten them.
 }
 
 // watermarkFile is the file newest, which has a watermark. It is overwritten in place. To replace it would
@@ -28,6 +29,10 @@ type watermark struct {
 //
 //	slot = number of the segment (4) · checksum of that (4)
 //	       · sequence (4) · end (8) · fileBytes (8) · remains (1) · checksum of all (4)
+//	       · zeroed (4)
+//
+// Zeroed is true if it is the checksum of the bytes before it. So it ends when a build that does not know it
+// writes the slot, as each start does.
 //
 // There are two slots, which are written in turns: a write that fails leaves the other one. Older builds
 // read and write only the first 8 bytes of a slot. Behind what they have written, the checksum of all is
@@ -97,7 +102,7 @@ func (f *watermarkFile) create() error {
 // unreadable.
 func lastSlot(b []byte) (last slot, readable bool) {
 	for i := range 2 {
-		s, ok := decodeSlot(b[i*slotDistance:][:slotBytes])
+		s, ok := decodeSlot(b[i*slotDistance:][:slotBytes+4])
 		if !ok {
 			continue
 		}
@@ -111,7 +116,7 @@ func lastSlot(b []byte) (last slot, readable bool) {
 }
 
 func (s slot) encode() []byte {
-	p := binary.LittleEndian.AppendUint32(make([]byte, 0, slotBytes), s.number)
+	p := binary.LittleEndian.AppendUint32(nil, s.number)
 	p = binary.LittleEndian.AppendUint32(p, chunkChecksum(p))
 	p = binary.LittleEndian.AppendUint32(p, s.sequence)
 	p = binary.LittleEndian.AppendUint64(p, uint64(s.end))
@@ -121,7 +126,12 @@ func (s slot) encode() []byte {
 		remains = 1
 	}
 	p = append(p, remains)
-	return binary.LittleEndian.AppendUint32(p, chunkChecksum(p))
+	p = binary.LittleEndian.AppendUint32(p, chunkChecksum(p))
+	zeroed := chunkChecksum(p)
+	if !s.zeroed {
+		zeroed = ^zeroed
+	}
+	return binary.LittleEndian.AppendUint32(p, zeroed)
 }
 
 // decodeSlot decodes a slot. It reports whether at least the number of the segment is readable.
@@ -134,6 +144,7 @@ func decodeSlot(p []byte) (s slot, readable bool) {
 	if binary.LittleEndian.Uint32(p[slotBytes-4:]) == chunkChecksum(p[:slotBytes-4]) {
 		s.sequence = d.uint32()
 		s.end, s.fileBytes, s.remains = int64(d.uint64()), int64(d.uint64()), d.byte() > 0
+		s.zeroed = binary.LittleEndian.Uint32(p[slotBytes:]) == chunkChecksum(p[:slotBytes])
 	}
 	return s, true
 }

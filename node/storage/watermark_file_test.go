@@ -170,7 +170,7 @@ func (h halfFile) WriteAt(p []byte, at int64) (int, error) {
 	return n, errors.Join(err, errorfs.ErrInjected)
 }
 
-// Several segments may begin before a failed write of the file newest is noticed.
+// A failed write of the file newest ends the force that begins a segment. However many fail, one slot stays.
 func TestNewestSurvivesWritesThatFail(t *testing.T) {
 	fs, armed := vfs.NewMem(), &atomic.Bool{}
 	s, err := Open(testDir, testIdentity, testOptions(halfFS{fs, armed}))
@@ -185,9 +185,12 @@ func TestNewestSurvivesWritesThatFail(t *testing.T) {
 		s.Put(1, i, patterned(500, byte(i)))
 	}
 	require.ErrorIs(t, forceErr(s), errorfs.ErrInjected)
+	for range 2 {
+		require.ErrorIs(t, s.watermarks.writeNow(s.forcer.log.watermark()), errorfs.ErrInjected)
+	}
 	require.NoError(t, s.Close())
 	s = openTest(t, fs)
-	require.Len(t, contents(s, 1), 100)
+	require.Len(t, contents(s, 1), 40)
 	require.NoError(t, s.Close())
 }
 

@@ -146,6 +146,29 @@ func TestASurvivorWithACorruptLogNamesOtherSources(t *testing.T) {
 	require.NotRegexp(t, "restore the file|replace this process", err.Error())
 }
 
+func TestAGarbledEndGivesABackupWithAWarning(t *testing.T) {
+	t.Parallel()
+	config := storeConfig(t, "shop", host.OrderedEngine)
+	p, err := host.Open(config)
+	require.NoError(t, err)
+	client := redistest.Dial(t, p.Clients().String())
+	require.NoError(t, client.Do("SET", "kept", "green").Err())
+	require.NoError(t, client.Do("SET", "lost", strings.Repeat("x", 5000)).Err())
+	require.NoError(t, p.Close())
+	path := filepath.Join(config.Dir, "log", "000001.seg")
+	log, err := os.ReadFile(path)
+	require.NoError(t, err)
+	copy(log[4096:], bytes.Repeat([]byte{0xa5}, 4096))
+	require.NoError(t, os.WriteFile(path, log, 0o600))
+
+	var out, notes strings.Builder
+	b, file := &Backup{Dir: config.Dir}, filepath.Join(t.TempDir(), "backup")
+	require.NoError(t, b.Take(t.Context(), file, Streams{Out: &out, Notes: &notes}))
+	require.Contains(t, out.String(), "1 item,")
+	require.Contains(t, notes.String(), path+", where the log is garbled: acknowledged writes may be missing")
+	require.ErrorContains(t, Check(t.Context(), config.Dir, io.Discard), path+" is corrupt")
+}
+
 func TestASurvivorWithSharedDisksWarns(t *testing.T) {
 	for variant, advice := range map[string]string{
 		"summer":                     "start this process",

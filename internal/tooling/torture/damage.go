@@ -30,7 +30,7 @@ func (f Files) mendHistory(ctx context.Context, d damagedFile) error {
 	if err != nil {
 		return nil //nolint:nilerr // A start reads the same records, and TT6 judges its refusal.
 	}
-	if s.Machine() {
+	if s.Machine() || s.Garbled() != nil { // A start refuses a garbled log.
 		return s.Close()
 	}
 	found := s.Check(ctx)
