@@ -136,7 +136,7 @@ func addExploreBroadcastFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.StringVar(&o.Text.Reads, "reads", "",
 		"with --part broadcast: number of linearizable reads of each process, a `LIST` such as 0,0,2")
 	f.StringVar(&o.Edit, "edit", "", "with --part broadcast: a `CONFIGURATION` that p1 proposes, "+
-		"such as --edit=members=124,window=1")
+		"such as --edit=members=124,window=1; or joins")
 	f.Lookup("edit").NoOptDefVal = setting.DefaultEdit
 	f.IntVar(&o.Window, "window", 0, "with --edit: the window before the edit; 0 for 1")
 	f.StringVar(&o.Text.Beats, "beats", "",

@@ -44,6 +44,8 @@ Kinds of fault:
   members    a membership change adds, removes or replaces processes, or moves the
              leader and changes the window; a replaced process may have lost its disk
              (variants whose processes restart and whose members can change)
+  join       a new process asks for its number, may be killed meanwhile, and replaces a
+             member (such variants, if all members keep their votes on disk)
   move       kill -9 of all processes, which start at new addresses with updated files
              (variants that survive the crash of all processes)
   restore    a backup, and a new cluster on it, which adds a member if it can; the

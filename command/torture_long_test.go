@@ -63,6 +63,16 @@ func TestTortureUpgradesAndStepsClocks(t *testing.T) {
 	require.Regexp(t, `ALL( +│ +\d+){10}( │ +[1-9]\d*){3} │ OK `, r.stdout)
 }
 
+// TestTortureJoins wants members that are replaced by joins while processes are killed.
+func TestTortureJoins(t *testing.T) {
+	for _, args := range []string{"", " --machine"} {
+		args += " --faults kill,join --seed 1 --duration 4s --clients 3 --dir " + t.TempDir()
+		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
+		require.Zero(t, r.status, r.stderr)
+		require.Regexp(t, `( │ +[1-9]\d*){2} │ ok `, r.stdout)
+	}
+}
+
 // TestTortureSalvages wants a survivor that owes something, with each form of the machine and without one.
 // The even seeds have no small limits, whose checkpoints would hide a loss. Seed 8 crashes without a pause.
 func TestTortureSalvages(t *testing.T) {

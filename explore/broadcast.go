@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"paxon/consensus"
+	"paxon/internal/steward"
 	"paxon/machine/survey/surveytest"
 	"paxon/omega"
 	"paxon/process"
@@ -59,6 +60,7 @@ type broadcaster struct {
 	tob       *tob.TOB
 	own       *seasons.Owned
 	probe     *surveytest.Probe // Zero without reads.
+	steward   *steward.Part     // Nil without joins.
 }
 
 func (b *broadcaster) Receive(from process.ID, m process.Message) bool {
@@ -145,7 +147,7 @@ func broadcasterOn(h *Host, host seasons.Host, v seasons.Variant, limits tob.Lim
 	return &broadcaster{array, sim.WatchTOB(v, host, tob.Parts{
 		Net: Links[tob.Message](h), Incarnation: h.Incarnation(), Consensus: array, Leader: h,
 		History: h.History(), Limits: limits, Configurations: host.Configurations,
-	}, h.Observe), own, seasons.Meet[surveytest.Probe](host)}
+	}, h.Observe), own, seasons.Meet[surveytest.Probe](host), nil}
 }
 
 // broadcastLimits has a batch for each message, so that few messages make many instances, or room in

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"slices"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -81,7 +80,8 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 		if err != nil {
 			return Ticket{}, err
 		}
-		if t.Process = claimed(next.on, a.Claim); t.Process != 0 {
+		t.Process = steward.Claimed(next.on, a.Claim)
+		if t.Process != 0 {
 			t.Peers = n.addressesFor(next.on, t.Process)
 			return t, nil
 		}
@@ -91,7 +91,7 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 		if err != nil && !(rejects(err) && n.outdated(ctx, next.on.Epoch)) {
 			return Ticket{}, err
 		}
-		if p := claimed(*n.roster.latest.Load(), a.Claim); p != 0 {
+		if p := steward.Claimed(*n.roster.latest.Load(), a.Claim); p != 0 {
 			n.log.WithFields(logrus.Fields{
 				"peer": p.String(), "name": a.Name, "address": a.Address,
 			}).Info("admitted a process")
@@ -144,16 +144,6 @@ func checkReachable(address string) error {
 	return checkDialled("joinAs", address)
 }
 
-// claimed returns the process with a claim, or 0. A process that is leaving has none.
-func claimed(c tob.Configuration, claim string) process.ID {
-	for _, h := range c.Homes {
-		if h.Label.Claim == claim && !slices.Contains(c.Leaving, h.Process) {
-			return h.Process
-		}
-	}
-	return 0
-}
-
 // addressesFor returns where a newcomer finds the other processes.
 func (n *Node) addressesFor(c tob.Configuration, newcomer process.ID) map[process.ID]string {
 	peers, links := map[process.ID]string{}, n.host.Links.Stats()
@@ -176,7 +166,8 @@ type planned struct {
 // admission returns the edit that adds an applicant, which is empty if its claim has a number. It runs on the
 // event loop.
 func (n *Node) admission(a Applicant) (p planned) {
-	if p.on = n.roster.configurations.Latest(); claimed(p.on, a.Claim) != 0 {
+	p.on = n.roster.configurations.Latest()
+	if steward.Claimed(p.on, a.Claim) != 0 {
 		return p
 	}
 	wish, _ := wishOf(a.Role)

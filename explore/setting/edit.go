@@ -18,6 +18,9 @@ import (
 // DefaultEdit replaces p3 by p4, or adds p4 to two founders.
 const DefaultEdit = "members=124"
 
+// Joins is the edit by which two newcomers ask for their numbers.
+const Joins = "joins"
+
 // edited is the model of total order broadcast with the edit of the setting.
 func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m explore.Model, err error) {
 	b := explore.EditBounds{
@@ -38,10 +41,14 @@ func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m ex
 		return m, about("edit", fmt.Errorf("an edit of %s: expected a variant without auxiliaries; "+
 			"its search without an edit has their demotions", v.Name))
 	}
+	if s.Edit == Joins && (b.Founders < 2 || s.Processes != b.Founders+2 || len(b.Elections) < 2) {
+		return m, about("edit", fmt.Errorf("joins of %d processes to %d members: expected two newcomers, "+
+			"at least two members, and elections for p1 and p2", s.Processes-b.Founders, b.Founders))
+	}
 	for part := range strings.SplitSeq(s.Edit, ",") {
-		if !s.readEdit(part, &b) {
+		if s.Edit != Joins && !s.readEdit(part, &b) {
 			return m, about("edit", fmt.Errorf("edit %q: expected members= with some of the digits 1 to %d "+
-				"in ascending order, window= with 1 to %d, or both, such as members=124,window=1",
+				"in ascending order, window= with 1 to %d, or both, such as members=124,window=1; or joins",
 				s.Edit, s.Processes, mostOfAll))
 		}
 	}
@@ -54,7 +61,11 @@ func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m ex
 	if err != nil {
 		return m, about("edit", err)
 	}
-	m = explore.Edit(v, b)
+	search := explore.Edit
+	if s.Edit == Joins {
+		search = explore.Join
+	}
+	m = search(v, b)
 	if v.Crashes != nil { // Each configuration must allow them.
 		m.Crashing = min(v.Crashes(b.Founders), v.Crashes(cmp.Or(len(b.Members), b.Founders)))
 	}
@@ -107,6 +118,8 @@ func ofEdits() []Row {
 		{editing("fall", "members=23", 3, 2, 1, 0, 1), 7460, 34653, 33, false},
 		{editing("paxos", "members=13", 3, 2, 1, 1).crashing(), 7970, 25915, 38, false},
 		{editing("fall", "window=1", 2, 2, 2, 0, 1), 963185, 5387906, 50, true},
+		{editing("paxos", Joins, 4, 2, 1, 0, 0), 42265, 229529, 37, false},
+		{editing("fall", Joins, 4, 2, 1, 0, 0), 26204, 128854, 34, false},
 		{growing, 2223852, 12972690, 55, true},
 	}
 }

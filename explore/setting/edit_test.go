@@ -14,6 +14,7 @@ func TestEditsThatNoSearchCanHave(t *testing.T) {
 		`edit "members=15": expected`:   func(s *setting.Setting) { s.Edit = "members=15" },
 		`edit "members=": expected`:     func(s *setting.Setting) { s.Edit = "members=" },
 		`edit "window=0": expected`:     func(s *setting.Setting) { s.Edit = "window=0" },
+		"expected two newcomers":        func(s *setting.Setting) { s.Edit, s.Members = setting.Joins, 3 },
 		`edit "leader=1": expected`:     func(s *setting.Setting) { s.Edit = "leader=1" },
 		"members 5: expected 0 to 4":    func(s *setting.Setting) { s.Members = 5 },
 		"window 10: expected 0 to 9":    func(s *setting.Setting) { s.Window = 10 },

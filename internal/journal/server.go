@@ -68,6 +68,7 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 	routes := api.New(s.replica.Node())
 	mux.Handle("GET /", routes)
 	mux.Handle("POST /v1/members", routes)
+	mux.Handle("POST /v1/join", routes)
 	mux.HandleFunc("POST "+path+"{kind}", s.serve)
 	mux.HandleFunc("POST "+path+string(Tail), s.serveTail)
 	mux.HandleFunc("GET "+backupPath, s.serveBackup)

@@ -14,6 +14,7 @@
 //	ST3 Able      no process becomes a voter that cannot run the machine
 //	ST4 Restored  after the faults end, each member and each newcomer that works votes, and a spare or a
 //	              successor takes the place of each member that is down
+//	ST5 Numbered  no two newcomers get one number, and a newcomer that asks again gets the same one
 //
 // The configuration holds the intent, so any leader can go on where another has stopped:
 //
@@ -40,7 +41,7 @@
 //
 // The safety of the broadcast rests on the edits alone, and on none of the times here.
 //
-// The simulator checks the properties:
+// The model checker searches ST5 (explore.Join), and the simulator checks the other properties:
 //
 //	paxon sim --joins --part machine --seeds 1000 --coverage
 package steward

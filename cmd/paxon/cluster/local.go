@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net"
 	"os"
 	"os/exec"
@@ -46,6 +47,8 @@ type Local struct {
 	keys   *Keys
 	lies   map[process.ID][]string // The flags of each liar.
 	linked map[int][]string        // See LinkDisks.
+	dials  map[int][]string        // Where each process dials the others, by id − 1.
+	joins  map[int]join            // See Join.
 }
 
 // localConfig is what a directory remembers between runs, in cluster.json.
@@ -81,6 +84,7 @@ func newLocal(executable, dir, name string, variant seasons.Variant, n int) (*Lo
 	l := &Local{
 		executable: executable, dir: dir, name: name, variant: variant,
 		config: localConfig{Variant: variant.Name, Processes: n},
+		dials:  map[int][]string{}, joins: map[int]join{},
 	}
 	all, _ := split(n, nil)
 	if err := l.remember(variant.Recovers && Survives(variant, n, all)); err != nil {
@@ -203,6 +207,9 @@ func (l *Local) Route(address func(from, to process.ID, listens string) (string,
 				return err
 			}
 		}
+		if err := l.readdress(from+1, address); err != nil {
+			return err
+		}
 		if err := l.configure(from+1, peers); err != nil {
 			return err
 		}
@@ -260,6 +267,12 @@ func (l *Local) configure(id int, peers []string) error {
 	}
 	if c.Join {
 		c.Peers[id] = l.links[id-1]
+	}
+	l.dials[id] = peers
+	if j, joins := l.joins[id]; joins {
+		delete(c.Peers, id)
+		maps.Copy(c.Addresses, c.Peers)
+		c.Peers, c.Join, c.JoinAs, c.Listen, c.Name, c.Via = nil, false, j.address, l.links[id-1], j.name, j.via
 	}
 	return c.Write(l.dir)
 }

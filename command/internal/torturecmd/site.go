@@ -39,7 +39,7 @@ func (s *site) prepare(c *torture.Config) (err error) {
 		return torture.Files{Storage: storage, Config: config}
 	}
 	if c.Spares > 0 {
-		c.Address = local.Address
+		c.Address, c.Join = local.Address, local.Join
 		if err := local.AddSpares(c.Spares); err != nil {
 			return err
 		}

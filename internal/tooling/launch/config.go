@@ -36,9 +36,12 @@ type Config struct {
 	// Addresses and Peers are by the id of the process.
 	Addresses, Peers map[int]string
 	Join, AutoInit   bool
-	Engine           string
-	SplitCommands    bool
-	RequirepassFile  string
+	// JoinAs, Listen, Name and Via are for a process that asks for its number. Via is a key below joining.
+	JoinAs, Listen, Name string
+	Via                  []string
+	Engine               string
+	SplitCommands        bool
+	RequirepassFile      string
 	// TrustedNetwork stands for both words of that key.
 	TrustedNetwork bool
 }
@@ -80,7 +83,15 @@ func (c Config) Write(dir string) error {
 	if len(pairs) > 0 {
 		y.word("addresses", "{"+strings.Join(pairs, ", ")+"}")
 	}
-	y.line("peers:")
+	y.path("joinAs", c.JoinAs)
+	y.path("listen", c.Listen)
+	y.word("name", c.Name)
+	if len(c.Via) > 0 {
+		y.line("joining:")
+		y.word("  via", "["+strings.Join(c.Via, ", ")+"]")
+	} else {
+		y.line("peers:")
+	}
 	for _, id := range slices.Sorted(maps.Keys(c.Peers)) {
 		y.word("  "+strconv.Itoa(id), c.Peers[id])
 	}

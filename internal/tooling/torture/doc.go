@@ -33,6 +33,8 @@
 //	                  order, all that the survivor delivered over a second before the crash, if its disk
 //	                  kept up; with the default variant it also has each delivery before a durable vote
 //	TT14 Faithful     what that backup calls decided is the order of the old cluster; no message comes twice
+//	TT15 Joined       a process that asks for its number gets its vote without an operator, also if it is
+//	                  killed meanwhile; under the name of a lost member, it replaces that member
 //
 // A start does not read the old history, so a broadcast could not show it after Damage (TT3). The round thus
 // checks the directory before the start, as "paxon check --dir" does, and puts back a file that the check
@@ -59,7 +61,7 @@
 // Each replica has a client that sends commands by the job of Lead, by AsLeader, or by both. The faults
 // Upgrade and Clock change versions and Config.Clock. The clock of the operating system never steps.
 //
-// TT4, TT6 and TT9 to TT14 hold as above, but the votes of a Durable machine add nothing to TT13. After the
+// TT4, TT6 and TT9 to TT15 hold as above, but the votes of a Durable machine add nothing to TT13. After the
 // faults, each replica must answer a command and a read. Package history/journals judges SM1 to SM4, SM6,
 // and most of SM7. The round judges the following. SM5 needs a variant that can do without a replica, and the
 // others need a round without liars:

@@ -42,6 +42,9 @@ const (
 	// Members is an edit of the configuration: it adds, removes or replaces processes, or moves the leader
 	// and changes the window. A process that it replaces may have lost its disk.
 	Members Kind = "members"
+	// Join lets a new process ask the members for its number, and replace one of them. It may be killed while
+	// it asks.
+	Join Kind = "join"
 	// Empty is a Restart without the state of the process's machine: its images, its own data, or both.
 	Empty Kind = "empty"
 	// Image is a Restart with a damaged image, or a Durable machine's damaged head. The process must start.
@@ -87,6 +90,8 @@ func (k Kind) Needs(v seasons.Variant, processes int) string {
 		return "whose processes restart"
 	case k == Members && !Editable(v):
 		return "whose members can change"
+	case k == Join && (!Editable(v) || v.Roles.Assisted() || v.Storage != seasons.Stable):
+		return "whose members can change, and all keep their votes on disk"
 	case (k == Move || k == Upgrade) && !cluster.Survives(v, processes, all):
 		return "that survives the crash of all processes"
 	}
@@ -96,7 +101,7 @@ func (k Kind) Needs(v seasons.Variant, processes int) string {
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
 	return []Kind{
-		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore, Salvage,
+		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Join, Move, Restore, Salvage,
 		DiskHang, DiskFull, DiskGone,
 	}
 }

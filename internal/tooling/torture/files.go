@@ -109,7 +109,7 @@ func (f Files) damage(random *rand.Rand) (damagedFile, error) {
 var (
 	clusterLine = regexp.MustCompile(`(?m)^cluster: .*$`)
 	variantLine = regexp.MustCompile(`(?m)^variant: .*$`)
-	joinLine    = regexp.MustCompile(`(?m)^join: true$`)
+	joinLine    = regexp.MustCompile(`(?m)^(join: true|joining:)$`)
 	peersLine   = regexp.MustCompile(`(?m)^peers:$`)
 	peerLine    = regexp.MustCompile(`(?m)^  (\d+): .*\n`)
 )

@@ -50,6 +50,7 @@ type member struct {
 	id    process.ID
 	run   func(ctx context.Context, id process.ID) (Machine, error)
 	died  func(error) // Called if it ends although it was not killed.
+	name  string      // Empty unless it has joined. The lock of the operator guards it.
 	risks int         // The open calls of round.risk. The lock of the round guards it.
 
 	mu     sync.Mutex

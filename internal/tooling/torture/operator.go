@@ -50,17 +50,11 @@ func (r *round) reconfigure(ctx, faulty context.Context, f fault) error {
 	for _, m := range removed {
 		m.dismiss()
 	}
-	// With auxiliaries, a main process may be the only member just now.
-	dispensable := len(removed) == 1 && len(r.serving()) > 3 && !r.Variant.Roles.Assisted() &&
-		(r.Variant.Faulty == nil || r.Variant.Faulty(r.Processes) > 0)
-	if dispensable && r.Files != nil && random.IntN(2) == 0 {
-		m := removed[0]
-		over, allowed := r.risk(m)
+	if len(removed) == 1 && len(r.serving()) > 3 && random.IntN(2) == 0 {
+		over, err := r.loseMachine(removed[0])
 		defer over()
-		if allowed && m.kill(true) { // Its machine is lost.
-			if err := os.RemoveAll(r.Files(m.id).Storage); err != nil {
-				return err
-			}
+		if err != nil {
+			return err
 		}
 	}
 	if err := r.insist(ctx, faulty, e, random); err != nil {
@@ -71,6 +65,21 @@ func (r *round) reconfigure(ctx, faulty context.Context, f fault) error {
 	}
 	r.count(Members)
 	return nil
+}
+
+// loseMachine kills a process for good and deletes its directory, if the variant can bear that. The process
+// counts as crashed until over is called.
+func (r *round) loseMachine(m *member) (over func(), err error) {
+	// With auxiliaries, a main process may be the only member just now.
+	tolerant := !r.Variant.Roles.Assisted() && (r.Variant.Faulty == nil || r.Variant.Faulty(r.Processes) > 0)
+	if !tolerant || r.Files == nil {
+		return func() {}, nil
+	}
+	over, allowed := r.risk(m)
+	if !allowed || !m.kill(true) {
+		return over, nil
+	}
+	return over, os.RemoveAll(r.Files(m.id).Storage)
 }
 
 // drawEdit draws an edit that the variant allows: it adds, removes or replaces processes, or changes only the

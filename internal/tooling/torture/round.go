@@ -48,6 +48,8 @@ type Config struct {
 	// dialled. They follow the others, and have node.Config.Join. Without Address there is no fault Members.
 	Spares  int
 	Address func(id process.ID) string
+	// Join is cluster.Local.Join. Without it there is no fault Join.
+	Join func(id process.ID, name, address string, members []process.ID) error
 	// Network breaks links; it may be nil if Faults has no Partition and no Delay.
 	Network Network
 	// Files returns the files of a process; it may be nil if Faults has no Damage and no Edit.
@@ -309,6 +311,8 @@ func (r *round) hit(ctx, faulty context.Context, m *member, f fault) error {
 		return r.breakDisks(ctx, faulty, m, f)
 	case Members:
 		return r.reconfigure(ctx, faulty, f)
+	case Join:
+		return r.join(ctx, faulty, f)
 	case Kill:
 		return r.crash(ctx, faulty, m, f.lasts)
 	case Damage, Empty, Image:
