@@ -54,7 +54,8 @@ func TestAsLeaderNamesTheLeaderAtAFollower(t *testing.T) {
 
 func TestCallersOfAsLeaderShareOneTerm(t *testing.T) {
 	for _, noClock := range []bool{false, true} {
-		run(t, nodetest.Config{}, func(c *machine.Config, _ *counter) { c.NoClock = noClock }, func(c *cluster) {
+		prepare := func(c *machine.Config, _ *counter) { c.NoClock = noClock }
+		run(t, nodetest.Config{}, prepare, func(c *cluster) {
 			leader := c.AwaitLeader()
 			var callers sync.WaitGroup
 			for range 8 {

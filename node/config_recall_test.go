@@ -37,7 +37,8 @@ func TestFoundersAndNewcomersOpenFromTheirDirectories(t *testing.T) {
 			_, err := g.Node(id).Broadcast(g.t.Context(), []byte("back"))
 			require.NoError(g.t, err)
 			c := g.Node(id).Config()
-			require.Equal(g.t, []any{"test", id, "multi", id == 4}, []any{c.Cluster, c.Process, c.Variant, c.Join})
+			recalled := []any{c.Cluster, c.Process, c.Variant, c.Join}
+			require.Equal(g.t, []any{"test", id, "multi", id == 4}, recalled)
 		}
 	})
 }

@@ -49,7 +49,7 @@ func (p *Part) tryIfDue(v view) {
 			t.passed, t.after = 0, v.applied.Entries
 		}
 	}
-	if v.applied.Proven && t.pause.length == 0 { // Only a success ends the warning of a trial that has failed.
+	if v.applied.Proven && t.pause.length == 0 { // Only a success ends the warning of a failed trial.
 		t.passed = 2
 	}
 	if p.busy || !t.due(v) || t.pause.lasts() || p.pause.length > 0 {

@@ -20,7 +20,7 @@ func (l *Local) Join(id process.ID, name, address string, members []process.ID) 
 }
 
 // readdress is the step of Route for the address that a process announces, if it has joined.
-func (l *Local) readdress(id int, address func(from, to process.ID, listens string) (string, error)) (err error) {
+func (l *Local) readdress(id int, address func(_, _ process.ID, _ string) (string, error)) (err error) {
 	if j, joins := l.joins[id]; joins {
 		j.address, err = address(process.ID(id), process.ID(id), l.links[id-1])
 		l.joins[id] = j

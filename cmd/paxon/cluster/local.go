@@ -272,7 +272,8 @@ func (l *Local) configure(id int, peers []string) error {
 	if j, joins := l.joins[id]; joins {
 		delete(c.Peers, id)
 		maps.Copy(c.Addresses, c.Peers)
-		c.Peers, c.Join, c.JoinAs, c.Listen, c.Name, c.Via = nil, false, j.address, l.links[id-1], j.name, j.via
+		c.Peers, c.Join = nil, false
+		c.JoinAs, c.Listen, c.Name, c.Via = j.address, l.links[id-1], j.name, j.via
 	}
 	return c.Write(l.dir)
 }

@@ -101,8 +101,8 @@ func (k Kind) Needs(v seasons.Variant, processes int) string {
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
 	return []Kind{
-		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Join, Move, Restore, Salvage,
-		DiskHang, DiskFull, DiskGone,
+		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Join, Move, Restore,
+		Salvage, DiskHang, DiskFull, DiskGone,
 	}
 }
 
