@@ -9,7 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
@@ -90,8 +92,15 @@ func TestTheFailedWriteOfALeaderOverwritesNothing(t *testing.T) {
 
 // The request has no deadline, and its process leads again when the claim is refused.
 func TestARequestWhoseClaimOutlastsAnotherTermFails(t *testing.T) {
-	run(t, nodetest.Config{Variant: "paxos"}, nil, func(c *cluster) {
-		old := c.AwaitLeader()
+	var old process.ID
+	run(t, nodetest.Config{}, func(config *machine.Config, m *counter) {
+		m.before = func(command machine.Command) {
+			if string(command.Bytes) == "x=new" && config.Node.Process == old {
+				_ = wait.For(context.Background(), 8*time.Second) // Virtual time.
+			}
+		}
+	}, func(c *cluster) {
+		old = c.AwaitLeader()
 		c.do(c.at[old], "before", 1)
 		c.Isolate(old)
 		ended := make(chan error, 1)
@@ -99,9 +108,13 @@ func TestARequestWhoseClaimOutlastsAnotherTermFails(t *testing.T) {
 			_, err := c.at[old].AsLeader(c.ctx)
 			ended <- err
 		}()
-		c.do(c.asLeader(c.successor(old)), "x=new", 1)
+		next := c.successor(old)
+		c.do(c.asLeader(next), "x=new", 1)
 		c.Heal()
+		_, err := c.Node(next).Edit(c.ctx, node.Edit{Leader: old})
+		require.NoError(c.t, err)
 		require.ErrorIs(c.t, <-ended, machine.ErrNotLeader)
+		require.Equal(c.t, old, c.Node(old).Leader())
 	})
 }
 
