@@ -45,7 +45,7 @@ func (n *Node) CheckReachable(at tob.Position) error {
 // its reader only some of them.
 func (n *Node) lostBy(r tob.Restore, from tob.Position) error {
 	e := &TruncatedError{From: from, First: r.Next(), LostAt: r.End}
-	if from.Instance >= r.End+tob.RestoreGap/2 {
+	if e.ofAnotherRestore() {
 		first, _ := n.Bounds()
 		e.First = n.Restores().Shown(first)
 	}

@@ -2,6 +2,7 @@ package clientcmd
 
 import (
 	"bytes"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -53,17 +54,24 @@ func tailRestored(t *testing.T, gap bool) (read tailing, name string) {
 }
 
 func TestTailContinuesAfterARestoreUnlessItsPositionIsLost(t *testing.T) {
-	read, _ := tailRestored(t, true)
+	read, name := tailRestored(t, true)
+	next := backup.Continued(name, 2).Next()
+	afterB := fmt.Sprintf("%d/1", next)
 	for _, flags := range [][]string{nil, {"--liars", "0"}} {
-		for from, want := range map[string]string{"1/0": "abcd", "2/0": "bcd", "1099511627778/1": "cd"} {
+		for from, want := range map[string]string{"1/0": "abcd", "2/0": "bcd", afterB: "cd"} {
 			got, err := read(from, false, flags...)
 			require.NoError(t, err)
 			require.Equal(t, want, got)
 		}
 		got, err := read("2/1", true, flags...)
 		require.ErrorContains(t, err, "discard what you have read from 2/0 on")
-		require.ErrorContains(t, err, "--from 1099511627778/0")
+		require.ErrorContains(t, err, fmt.Sprintf("--from %d/0", next))
 		require.Empty(t, got)
+
+		// The reader of another restored cluster may lack messages of the backup.
+		_, err = read(fmt.Sprintf("%d/0", next/2), true, flags...)
+		require.ErrorContains(t, err, "continue after the last message that you keep")
+		require.NotContains(t, err.Error(), "--from")
 	}
 }
 
