@@ -177,6 +177,30 @@ func TestKVLocal(t *testing.T) {
 	assert.Contains(t, r.stderr, "the storage of no process", "an empty store must not begin")
 }
 
+// A first run that has never served has lost nothing, even if no process has made its directory.
+func TestKVLocalStartsAfterAFailedFirstRun(t *testing.T) {
+	t.Parallel()
+	addresses, err := ports.Free(1)
+	require.NoError(t, err)
+	dir := t.TempDir()
+	args := []string{"kv", "-n", "1", "--port", fmt.Sprint(portOf(t, addresses[0])), "--dir", dir}
+	obstacle := filepath.Join(dir, "1.stderr")
+	require.NoError(t, os.Mkdir(obstacle, 0o700))
+	require.Equal(t, shell.StatusFailure, paxon(t, "", args...).status)
+	require.FileExists(t, filepath.Join(dir, "kv.json"))
+	require.NoError(t, os.Remove(obstacle))
+
+	c := exec.CommandContext(t.Context(), program, args...)
+	out, err := c.StdoutPipe()
+	require.NoError(t, err)
+	c.Stderr = c.Stdout
+	require.NoError(t, c.Start())
+	said, _ := bufio.NewReader(out).ReadString('\n')
+	assert.Contains(t, said, "processes serve")
+	require.NoError(t, c.Process.Signal(syscall.SIGINT))
+	require.NoError(t, c.Wait())
+}
+
 // An earlier release wrote no engine into the kv.json of a store of registers.
 func TestOnlyANewLocalStoreIsOrdered(t *testing.T) {
 	addresses, err := ports.Free(2)

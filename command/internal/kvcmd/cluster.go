@@ -94,6 +94,9 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 			return fmt.Errorf("process %d: %w", i+1, err)
 		}
 	}
+	if err := os.Remove(c.unserved()); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
 	c.greet(out)
 	return c.watch(ctx, notes, children)
 }
@@ -147,6 +150,9 @@ func (c Cluster) address(id int) string {
 }
 
 func (c Cluster) path(id int, suffix string) string { return launch.Path(c.Dir, id, suffix) }
+
+// unserved is a file that the directory has until its store first serves. So long there is nothing to lose.
+func (c Cluster) unserved() string { return filepath.Join(c.Dir, "unserved") }
 
 // greet says how to connect.
 func (c Cluster) greet(w io.Writer) {
@@ -213,6 +219,9 @@ func (c Cluster) remember() (d directory, err error) {
 		if text, err = json.Marshal(d); err != nil {
 			return d, err
 		}
+		if err := os.WriteFile(c.unserved(), nil, 0o600); err != nil {
+			return d, err
+		}
 		return d, durable.Replace(vfs.Default, path, append(text, '\n'))
 	case err != nil:
 		return d, err
@@ -232,7 +241,7 @@ func (c Cluster) remember() (d directory, err error) {
 			Expected: fmt.Sprintf("--processes %d, or a new directory; to add one see %q", len(d.Links),
 				"paxon kv members --help"),
 		}}
-	case !c.hasStorage():
+	case c.lostStorage():
 		return d, &cluster.DirError{
 			Dir: c.Dir, Came: "has the kv.json of an earlier run, but the storage of no process",
 			Expected: "the directories of that run: put them back, or delete kv.json and the *.yaml " +
@@ -242,15 +251,16 @@ func (c Cluster) remember() (d directory, err error) {
 	return d, c.checkSplit(d)
 }
 
-// hasStorage reports whether any process has files. Without any, the processes would found an empty store.
-func (c Cluster) hasStorage() bool {
+// lostStorage reports whether the store has served, but no process has files. They would found an empty one.
+func (c Cluster) lostStorage() bool {
 	for id := 1; id <= c.Processes; id++ {
 		names, err := vfs.Default.List(c.path(id, ""))
 		if len(dirs.Contents(names)) > 0 || err != nil && !errors.Is(err, os.ErrNotExist) {
-			return true // The process reports what keeps it from reading.
+			return false // The process reports what keeps it from reading.
 		}
 	}
-	return false
+	_, err := os.Stat(c.unserved())
+	return err != nil
 }
 
 // checkSplit refuses to split commands with the engine that never needs it.
