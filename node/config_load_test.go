@@ -101,8 +101,7 @@ func TestJoinNeedsAMemberAndAVariantThatChanges(t *testing.T) {
 func TestCheckDirectoryBesideARunningProcess(t *testing.T) {
 	c := Config{
 		Cluster: "c", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "error",
-		Dir: filepath.Join(t.TempDir(), "d"),
-		AutoInit: true,
+		Dir: filepath.Join(t.TempDir(), "d"), AutoInit: true,
 	}
 	c.Storage.SegmentBytes = 1 << 20
 	require.NoError(t, c.CheckDirectory())

@@ -46,7 +46,7 @@
 //
 //   - Give all processes the same cluster name, peers, variant and options, and each a directory of its own.
 //     A later process may ask a member for these instead: see Config.Joining.
-//   - Beyond loopback, let a person call Init once, at one founder of a new cluster, or run "paxon init".
+//   - Let a person call Init once, at one founder of a new cluster, or run "paxon init".
 //   - Never start a process without its directory or on an older copy: see LostDirectoryError.
 //   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of the
 //     Submit methods, and see of Watch. They must not block, nor call methods that wait for the loop.
@@ -115,7 +115,7 @@ package node
 // Status.
 //
 // A founder on a new directory takes no part until all founders have agreed on the directory of each: see
-// package founding. Beyond loopback, one of them also needs Init. Until then its list may be corrected, and
+// package founding. One of them also needs Init. Until then its list may be corrected, and
 // Founding says what it awaits.
 //
 // The founders of a process with Join are not compared. A directory of Registers keeps its founders and

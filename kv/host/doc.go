@@ -10,8 +10,7 @@
 //
 // # Changing the members
 //
-// Beyond loopback, the founders of a new store wait for Process.Init, or for the command PAXON.INIT, which
-// "paxon init" sends.
+// The founders of a new store wait for Process.Init, or for the command PAXON.INIT, which "paxon init" sends.
 //
 // The command PAXON.MEMBERS, at the port for clients, changes the membership (§2.3) while the cluster
 // serves:
