@@ -22,7 +22,7 @@ at each start: after a failed mount, it would begin a second, empty cluster.
 
 The process keeps the permission in memory, until it stops. It refuses if a
 member of an existing cluster has called it. Restored clusters, processes that
-join, "paxon cluster" and Go programs on loopback need no such command.
+join, "paxon cluster" and plain "paxon kv" need no such command.
 
 For a store, --to is redis://HOST:PORT or rediss://HOST:PORT.
 
