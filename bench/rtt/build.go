@@ -57,10 +57,10 @@ func (b *builder) matrix(last row) (m Matrix, err error) {
 			there, ok := b.times[[2]int{i, j}]
 			back, also := b.times[[2]int{j, i}]
 			switch {
-			case ok && also:
+			case there > 0 && back > 0:
 				there = (there + back) / 2
-			case also:
-				there = back
+			case also: // Zeros may fill the unused triangle.
+				there = max(there, back)
 			case !ok && i != j:
 				missing := fmt.Sprintf(
 					"the round trip between %q and %q before it, in one direction at least",
@@ -77,6 +77,9 @@ func (b *builder) matrix(last row) (m Matrix, err error) {
 func readTable(rows []row) (m Matrix, err error) {
 	b := builder{times: map[[2]int]time.Duration{}}
 	first := rows[0].trimmed(1)
+	if !slices.ContainsFunc(first.cells, func(cell string) bool { return !isTime(cell) }) {
+		return m, first.fault(0, "a row of times", "the names of the places in the first row and column")
+	}
 	for column := 1; column < len(first.cells); column++ {
 		if at := b.place(first.cells[column]); at >= 0 {
 			return m, first.fault(column, fmt.Sprintf("%q, as in column %d", first.cells[column], at+2),

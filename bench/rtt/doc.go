@@ -12,7 +12,8 @@
 //	Dublin   ,    25.1,       ,
 //	Tokyo    ,   226.4,  203.0,
 //
-// One triangle is enough. The diagonal may have the round trip within a place. Without a value it is 0.
+// One triangle is enough, and the other may be empty or have zeros. The diagonal may have the round trip
+// within a place. Without a value it is 0.
 // A list has a pair of places in each line:
 //
 //	from, to, ms

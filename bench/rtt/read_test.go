@@ -37,6 +37,8 @@ func TestRead(t *testing.T) {
 		"semicolons":     ";Here;There;Far away\nHere;0;12,5;100\nThere;12,5;0;90\nFar away;100;90;0\n",
 		"tabs":           strings.ReplaceAll(table, ",", "\t"),
 		"upper triangle": "ms,Here,There,Far away\nHere,-,12.5,100\nThere,,,90\n",
+		"zeros below":    ",Here,There,Far away\nHere,0,12.5,100\nThere,0,0,90\nFar away,0,0,0\n",
+		"zeros above":    ",Here,There,Far away\nHere,0,0,0\nThere,12.5,0,0\nFar away,100,90,0\n",
 		"lower triangle": ",Here,There,Far away\nHere\nThere,12.5ms\nFar away,0.1 s,90000us\n",
 		"quotes, comment": "# of today\n\n\"\",\"Here\",\"There\",\"Far away\"\n# one\n" +
 			"\"here\",0,\"12.5\",100\n,,,\nthere,,,90",
@@ -80,6 +82,7 @@ func TestMistakes(t *testing.T) {
 		",a,b\na,,1\na,,1\n":          `line 3, column 1: "a", as in line 2: expected each place once`,
 		",a,b\na,,1,7\n":              `line 2, column 4: "7": expected 3 columns`,
 		",a,b,c\na,,1,2\n":            `line 2: the end: expected the round trip between "b" and "c"`,
+		"0,8,9,6\n8,0,1,7\n":          "line 1, column 1: a row of times: expected the names",
 		",a\na,1\n":                   "line 2: 1 place: expected 2 to 20 places",
 		"a,b,1\na,b\n":                "line 2, column 3: 2 cells: expected from, to and ms",
 		"a,b,1\na,b,1\n":              `line 2, column 1: "a" to "b", as in line 1`,
