@@ -18,7 +18,8 @@ import (
 // returns it unchanged, with false. In any other, the fields that are set stay, so that Open refuses those
 // that contradict the directory. JoinAs replaces the remembered address of this process.
 //
-// A directory remembers no start of release 78369956 or earlier. The error is a *ConfigError.
+// A directory remembers no start of release 78369956 or earlier, and none of a founder that has only waited.
+// The error is a *ConfigError.
 func (c Config) Recall() (_ Config, remembers bool, err error) {
 	if c.Dir == "" || len(c.Peers) > 0 || c.Enrolls() {
 		return c, false, nil

@@ -91,3 +91,24 @@ func TestADirectoryRemembersTheLastAddresses(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, own.JoinAs, moved.Peers[1])
 }
+
+// A program asks Recall whether it must found or join. Both are still to do after such a start.
+func TestADirectoryRemembersNoFounderThatStillWaits(t *testing.T) {
+	t.Parallel()
+	own := node.Config{Dir: "dir", Log: "panic"}
+	own.Storage.FS = vfs.NewMem()
+	founder := own
+	founder.Cluster, founder.Process, founder.Peers = "one", 1, map[process.ID]string{1: "127.0.0.1:0"}
+	for _, founds := range []bool{false, true} {
+		n, err := node.Open(founder)
+		require.NoError(t, err)
+		if founds {
+			require.NoError(t, n.Init())
+			require.NoError(t, n.AwaitLeader(t.Context()))
+		}
+		require.NoError(t, n.Close())
+		_, remembers, err := own.Recall()
+		require.NoError(t, err)
+		require.Equal(t, founds, remembers)
+	}
+}

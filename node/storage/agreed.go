@@ -19,6 +19,8 @@ const (
 	agreedKeys    = "public keys"
 	agreedDisks   = "shared disks"
 	agreedOrder   = "order"
+	// Unlike the others, this fact may change from start to start.
+	agreedAddresses = "addresses"
 )
 
 // agreedRemedy says what to do about a damaged file.
@@ -56,10 +58,10 @@ func (s *Storage) agree(id Identity) error {
 			return err
 		}
 	}
-	if err := s.compare(f, id.facts()...); err != nil {
-		return err
+	if id.Addresses != "" && id.Addresses != f.Agreed[agreedAddresses] {
+		delete(f.Agreed, agreedAddresses)
 	}
-	if err := s.noteAddresses(id.Addresses); err != nil {
+	if err := s.compare(f, id.facts()...); err != nil {
 		return err
 	}
 	if id.Founds && f.Agreed[agreedFounding] == Outside {
@@ -91,7 +93,12 @@ func (s *Storage) checkUnrecorded(members string, charter Charter) error {
 
 // facts are the fields of an Identity that agreed.json has.
 func (id Identity) facts() []fact {
-	return []fact{{agreedMembers, id.Members}, {agreedLimits, id.Limits}, {agreedKeys, id.Keys}}
+	return []fact{
+		{agreedMembers, id.Members},
+		{agreedLimits, id.Limits},
+		{agreedKeys, id.Keys},
+		{agreedAddresses, id.Addresses},
+	}
 }
 
 // Share compares the set of shared disks that the process uses with the one that the directory knows. If

@@ -5,21 +5,9 @@ import (
 	"io/fs"
 )
 
-// agreedAddresses is the fact in agreed.json for Identity.Addresses. Unlike the others, it may change.
-const agreedAddresses = "addresses"
-
-// noteAddresses writes down the addresses of this start, unless they are empty or known.
-func (s *Storage) noteAddresses(addresses string) error {
-	f, err := s.readAgreed()
-	if err != nil || addresses == "" || f.Agreed[agreedAddresses] == addresses {
-		return err
-	}
-	delete(f.Agreed, agreedAddresses)
-	return s.compare(f, fact{agreedAddresses, addresses})
-}
-
 // Recall returns the Cluster, Process, Variant, Members, Limits and Addresses of the last start on a
-// directory. The Identity is zero if there was none. Recall writes and locks nothing.
+// directory. The Identity is zero if there was none, or the Charter is blank. Recall writes and locks
+// nothing.
 func Recall(dir string, opts Options) (Identity, error) {
 	s := &Storage{fs: opts.withDefaults().FS, dir: dir}
 	found, err := readIdentity(s.fs, s.path(identityName))
@@ -27,6 +15,10 @@ func Recall(dir string, opts Options) (Identity, error) {
 		return Identity{}, nil
 	}
 	if err != nil {
+		return Identity{}, explainAccess(dir, err)
+	}
+	s.identity.file = found
+	if charter, err := s.Charter(); err != nil || charter.Blank() {
 		return Identity{}, explainAccess(dir, err)
 	}
 	f, err := s.readAgreed()
