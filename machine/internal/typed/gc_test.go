@@ -1,0 +1,3 @@
+package typed_test
+
+import _ "paxon/internal/harness/lazygc"
