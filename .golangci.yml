@@ -294,7 +294,7 @@ linters:
             - "!${config-path}/kv/**.go"
             - "!${config-path}/machine/*.go"
             - "!${config-path}/machine/image/*.go"
-            - "!${config-path}/machine/internal/imaging/*.go"
+            - "!${config-path}/machine/internal/{imaging,typed,untyped}/*.go"
             - "!${config-path}/machine/machinetest/*.go" # Checks a program's model with Porcupine.
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"reflect"
 
-	"paxon/machine/internal/imaging"
+	"paxon/machine/internal/untyped"
 	"paxon/machine/state"
 	"paxon/register"
 )
@@ -16,14 +16,14 @@ import (
 func checkFirstImage(m Machine, a *state.Applier) error {
 	const depth = 3
 	_, durable := m.(Durable)
-	if durable || !a.AtStart() || !imaging.HasSuspectMap(reflect.TypeOf(m), depth) {
+	if durable || !a.AtStart() || !untyped.HasSuspectMap(reflect.TypeOf(m), depth) {
 		return nil
 	}
 	save, err := a.Snapshot()
 	if err == nil {
 		_, err = save(abandoning)
 	}
-	if refusal, is := errors.AsType[imaging.UnexportedError](err); is {
+	if refusal, is := errors.AsType[untyped.UnexportedError](err); is {
 		return refusal
 	}
 	return nil // A young program may not be able to take snapshots yet.

@@ -5,29 +5,33 @@ import (
 	"io"
 
 	"paxon/machine/internal/imaging"
+	"paxon/machine/internal/untyped"
 )
 
 // StructImage copies a struct, and returns a snapshot of the copy for RestoreStruct. The copy is deep, so
-// Apply may go on and change values in place. Equal states give equal bytes, as a variant with liars demands.
+// Apply may go on and change values in place. Equal states that share the same memory give equal bytes.
 //
 // A field may be a number, a string of any bytes, a time, a type with MarshalBinary and UnmarshalBinary, or a
-// slice, map, pointer or struct of such values. A type with only MarshalText or MarshalBinary is stored as if
-// it lacked that method. Locks are left out. So are the unexported channels and functions of the struct
-// itself, and of the structs that it has by value, because a restore leaves those in place.
+// slice, map, pointer or struct of such values. What shares memory comes back shared. An interface may hold
+// numbers, strings, times, and slices and maps of these. An error keeps only its text. Locks are left out. So
+// are the unexported channels and functions of the struct itself, and of the structs that it has by value,
+// because a restore leaves those in place.
 //
-// The snapshot fails for a value that would come back changed or not at all. Its error names the field, and
-// the replica keeps its history. Examples are any other unexported field, an int or a struct in an
-// interface, two pointers to one value, a time in a named zone as a key, and a field whose name a later field
-// has too. These tags lift a refusal:
+// The snapshot fails for a value that would not come back, such as any other unexported field, a struct in an
+// interface, or a time in a named zone as a key. Its error names the field, and the replica keeps its
+// history. These tags change what is stored:
 //
-//	`msgpack:"-"`            the field is not stored
+//	`msgpack:"-"`            the field is not stored, and a restore keeps it
+//	`msgpack:"-,reset"`      the field is not stored, and a restore makes it zero or an empty map
 //	`msgpack:",exported"`    the unexported fields within the field are not stored
-//	`msgpack:",immutable"`   what the field refers to never changes, so others may share it; on a field
-//	                         _ struct{}, it says so of each pointer to that struct
+//	`msgpack:",immutable"`   what the field refers to never changes, so it need not come back shared; on a
+//	                         field _ struct{}, it says so of each pointer to that struct
 //
-// "Encoding a snapshot" in docs/machines.md lists the few differences that remain, such as the zone of a
-// local time. A change that an error advises may alter the bytes. With Config.DigestEvery, follow "Change the
-// bytes of a snapshot" in docs/upgrade.md.
+// docs/limits.md lists what no snapshot can notice. A change that an error advises may alter the bytes. With
+// Config.DigestEvery, follow "Change the bytes of a snapshot" in docs/upgrade.md.
+//
+// Call it on the goroutine of Snapshot or of its Image. A replica otherwise gets an earlier format with
+// stricter rules, as it does in a variant with liars: see "The earlier format" in machine/README.md.
 //
 // The copy shares each []byte and json.RawMessage in the values of a map, if their type has no maps, pointers
 // and interfaces, and once the unwritten images of that type of map have copied 4 MiB. If Apply changes such
@@ -47,15 +51,15 @@ func StructImage[S any](state *S) Image { return imaging.OfStruct(state) }
 //
 // RestoreStruct fails for a stored value that no field takes, unless that value is zero. So a renamed field
 // needs a tag with its old name, and a removed one a declaration: _ struct{} `msgpack:"Old"`. It also fails
-// for a value that no longer fits its type, and for an unexported field.
+// for a value that its present type cannot take, and for an unexported field.
 func RestoreStruct[S any](state *S, r io.Reader) error { return imaging.RestoreStruct(state, r) }
 
 // ErrOtherImage says that RestoreStruct has met a snapshot of neither StructImage nor encoding/gob. The
 // struct is then zero, with empty maps, so that a program can go on to read its earlier format into it.
-var ErrOtherImage = imaging.ErrOtherImage
+var ErrOtherImage = untyped.ErrOtherImage
 
 // MapImage is StructImage for a state that is one map. RestoreMap reads its snapshot. Of two calls, neither
-// sees the pointers that their maps share, so put several maps into a struct.
+// sees the memory that their maps share, so put several maps into a struct.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image { return imaging.OfMap(m) }
 
 // RestoreMap is RestoreStruct for a MapImage, or for a map that encoding/gob has written. It replaces the

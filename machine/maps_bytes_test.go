@@ -13,7 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
-	"paxon/machine/internal/imaging"
+	"paxon/machine/internal/typed"
+	"paxon/machine/internal/untyped"
 	"paxon/machine/machinetest"
 )
 
@@ -40,7 +41,8 @@ func TestAFewBytesMayChangeUnderAnImage(t *testing.T) {
 // failsOnce changes bytes under two images. The first must fail, and the second must have its moment.
 func failsOnce[V any](t *testing.T, m map[string]V, change func()) {
 	t.Helper()
-	t.Cleanup(imaging.ShareBytesAgain)
+	t.Cleanup(typed.ShareBytesAgain)
+	t.Cleanup(untyped.ShareBytesAgain)
 	first := machine.MapImage(m)
 	change()
 	require.ErrorContains(t, first(io.Discard), "have changed in place")
@@ -108,7 +110,8 @@ func TestSharedBytesMayBeReplacedOrExtended(t *testing.T) {
 
 func TestAStateInManyMapsIsNotCopiedWhole(t *testing.T) {
 	type shard map[int][]byte
-	t.Cleanup(imaging.ShareBytesAgain)
+	t.Cleanup(typed.ShareBytesAgain)
+	t.Cleanup(untyped.ShareBytesAgain)
 	m := shard{}
 	for i := range 16 {
 		m[i] = make([]byte, 100<<10)

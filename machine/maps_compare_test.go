@@ -35,6 +35,7 @@ type (
 )
 
 func TestAFieldThatWouldBeLostFailsTheImage(t *testing.T) {
+	inFormat1(t)
 	type twice struct {
 		First  int `msgpack:"n"`
 		Second int `msgpack:"n"`
@@ -130,6 +131,7 @@ func TestAStructWithoutNamesHasOneImage(t *testing.T) {
 // Commit 2528be8a has written this image of three versions. It has Release as one value, because Meta has
 // taken the name. A second tag in place of noinline would lose that 2.
 func TestTheAdviceKeepsTheFormOfASecondEmbeddedStruct(t *testing.T) {
+	inFormat1(t)
 	type three struct {
 		Meta
 		Release

@@ -56,6 +56,7 @@ type (
 )
 
 func TestAValueThatWouldBeLostFailsTheImage(t *testing.T) {
+	inFormat1(t)
 	now, queue, ring, loop, hits := time.Unix(5, 0), list.New(), &cell{}, map[string]any{}, &atomic.Int64{}
 	queue.PushBack(1)
 	hits.Add(1)
@@ -147,6 +148,7 @@ func endsWithItsEncoding[V any](t *testing.T, values ...V) {
 
 // Replicas of two releases compare the bytes of their images.
 func TestAPlainValueHasTheBytesOfTheLibrary(t *testing.T) {
+	inFormat1(t)
 	endsWithItsEncoding(t, time.Time{}, time.Unix(5, 0), time.Unix(5, 1))
 	endsWithItsEncoding(t, nil, []byte{}, []byte{1})
 	endsWithItsEncoding(t, -1, 200, 1<<30)
@@ -190,6 +192,7 @@ func (p *parsed) UnmarshalText(b []byte) error {
 }
 
 func TestAnUnreadableImageFails(t *testing.T) {
+	inFormat1(t)
 	type Lease struct{ Until time.Time }
 	type job struct {
 		Name string
@@ -250,6 +253,7 @@ func pauseOf[V any](t *testing.T, element V) int {
 }
 
 func TestThePauseOnlyCopies(t *testing.T) {
+	inFormat1(t)
 	assert.Zero(t, pauseOf(t, uuid{1}))
 	assert.Zero(t, pauseOf(t, color(1)))
 	assert.Zero(t, pauseOf(t, struct{ Level level }{level{1}}))

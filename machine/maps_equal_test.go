@@ -67,6 +67,7 @@ type charged struct {
 }
 
 func TestAValueHasComeBackIfItsEqualSaysSo(t *testing.T) {
+	inFormat1(t)
 	type wrapped struct{ Decimal }
 	type stamp struct{ time.Time }
 	msgpack.Register(registered{}, func(e *msgpack.Encoder, _ reflect.Value) error { return e.EncodeInt(0) },
@@ -109,6 +110,7 @@ type host struct {
 func (h host) Equal(o host) bool { return h.Name == o.Name }
 
 func TestAnEqualHidesNoLoss(t *testing.T) {
+	inFormat1(t)
 	type promoted struct {
 		ByInterface
 		Currency string

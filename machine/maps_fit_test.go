@@ -59,15 +59,16 @@ func TestEachRefusalOfAChangedTypeLeadsToABuildThatOpens(t *testing.T) {
 		return ""
 	}), "receive")
 	d.refuses(newSingle(func(*renamed) string { return "" }), "values of machine_test.renamed.Stock, which "+
-		"this build lacks: if a later build has written it, start that build; give a renamed field its "+
-		"stored name by a tag such as `msgpack:\"Stock\"`")
+		"this build lacks (its type was int): if a later build has written it, start that build; give a "+
+		"renamed field its stored name by a tag such as `msgpack:\"Stock\"`")
 	d.refuses(newSingle(func(*narrowed) string { return "" }),
-		"machine_test.narrowed.Stock is 40000, which does not fit its type int16")
+		"the int 40000 in machine_test.narrowed.Stock, which does not fit its type int16")
 	d.answers(newSingle(func(v *replaced) string { return fmt.Sprint(v.OnHand) }), "get", "0")
 	d.answers(newSingle(func(v *tagged) string { return fmt.Sprint(v.OnHand) }), "get", "40000")
 }
 
 func TestANumberThatDoesNotFitIsRefused(t *testing.T) {
+	inFormat1(t)
 	type row[N any] struct {
 		_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads its tag.
 		Cell     N
@@ -92,6 +93,7 @@ func TestANumberThatDoesNotFitIsRefused(t *testing.T) {
 }
 
 func TestARenameIsRefusedWhereverItIs(t *testing.T) {
+	inFormat1(t)
 	type renamed struct{ OnHand int }
 	type optional struct {
 		OnHand int `msgpack:",omitempty"`

@@ -73,6 +73,7 @@ func comesBackEverywhere[V any](t *testing.T, p *V) {
 }
 
 func TestAPointerToAnEmptyValueComesBack(t *testing.T) {
+	inFormat1(t)
 	comesBackEverywhere(t, regexp.MustCompile(""))
 	comesBackEverywhere(t, &url.URL{})
 	comesBackEverywhere(t, &marker{})
@@ -103,6 +104,7 @@ func (n *nullable) EncodeMsgpack(e *msgpack.Encoder) error {
 }
 
 func TestAPointerThatWouldBeNilFailsTheImage(t *testing.T) {
+	inFormat1(t)
 	type rule struct{ Limit *unset }
 	type null struct{ Valid bool }
 	msgpack.Register(null{}, func(e *msgpack.Encoder, _ reflect.Value) error { return e.EncodeNil() }, nil)
@@ -125,6 +127,7 @@ func TestAPointerThatWouldBeNilFailsTheImage(t *testing.T) {
 
 // Commit a1624d54 has written this image, also if Set pointed to an empty URL.
 func TestOnlyAPointerToAnEmptyValueHasNewBytes(t *testing.T) {
+	inFormat1(t)
 	type links struct {
 		Set   *url.URL
 		Plain url.URL

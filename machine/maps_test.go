@@ -57,7 +57,7 @@ func TestRestoreMapRefusesOtherBytes(t *testing.T) {
 	for image, text := range map[string]string{
 		"":                          "the beginning",
 		`{"a":1}`:                   "expected MapImage or encoding/gob",
-		"\x00\x02\x00":              "format 2: expected 1",
+		"\x00\x03\x00":              "format 3: expected 1 or 2",
 		"\x00\x01\x02\xa1a\x01":     "entry 2 of 2",
 		"\x00\x01\x01\xa1a\xa1\x01": "entry 1 of 1 in the snapshot of a map[string]int",
 	} {

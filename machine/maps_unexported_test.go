@@ -23,9 +23,10 @@ func reserve(v *Reserved) string {
 	return "reserved"
 }
 
-const namesReserved = "machine_test.Reserved.reserved, which is unexported: export it, or tag it"
+const namesReserved = "machine_test.Reserved.reserved, which is unexported: export it; or tag it"
 
 func TestAnUnexportedFieldFailsTheImage(t *testing.T) {
+	inFormat1(t)
 	type dated struct {
 		time.Time
 		owner string

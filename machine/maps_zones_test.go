@@ -68,6 +68,7 @@ func TestATimeKeepsItsZone(t *testing.T) {
 }
 
 func TestALocalTimeKeepsItsOffset(t *testing.T) {
+	inFormat1(t)
 	local := time.Unix(5, 0)
 	back := valueOf[time.Time](t, imageOf(local))
 	assert.Equal(t, local.Format(time.RFC3339), back.Format(time.RFC3339))
@@ -87,6 +88,7 @@ func TestAZoneFollowsItsFieldIntoTheNextBuild(t *testing.T) {
 
 // The plain image is as commit 6e84e804 writes it, and that build hashes the same bytes.
 func TestTheZonesOfAMapHaveFormat1(t *testing.T) {
+	inFormat1(t)
 	const entry = "\xa1k\x91\xd6\xff\x00\x00\x00\x05"
 	const plain = "\x00\x01\x01" + entry
 	const length, carrier = "\x00\x00\x00\x00\x00\x00\x00\x10", "\xa1k\x91\xc7\x0c\xff"
@@ -150,6 +152,7 @@ func readsWithoutZones[V any](t *testing.T, value func(at time.Time) V) {
 }
 
 func TestABuildWithoutZonesReadsAWholeImage(t *testing.T) {
+	inFormat1(t)
 	type order struct{ Due time.Time }
 	type row struct {
 		_msgpack struct{} `msgpack:",as_array"` //nolint:unused // The library reads its tag.
@@ -207,6 +210,7 @@ func (p *project) UnmarshalBinary(b []byte) error {
 }
 
 func TestATypeWithItsOwnEncodingMayHaveCycles(t *testing.T) {
+	inFormat1(t)
 	due := time.Unix(5, 0).In(loadZone(t, "Europe/Berlin"))
 	owner := map[string]any{}
 	owner["self"] = owner
@@ -223,6 +227,7 @@ func TestATypeWithItsOwnEncodingMayHaveCycles(t *testing.T) {
 }
 
 func TestAZoneThatWouldBeLostIsAnError(t *testing.T) {
+	inFormat1(t)
 	twice := map[time.Time]int{inPlusTwo(): 1, inPlusTwo().UTC(): 2}
 	require.ErrorContains(t, imageOf(twice)(io.Discard), "one instant in two zones")
 

@@ -53,7 +53,7 @@ func TestAlone(t *testing.T) {
 			c.do(c.at[1], word, i+1)
 			c.Eventually(func() error {
 				images, err := configs[1].Storage.FS.List("p1/machine")
-				if s := c.status(1); s.Next-s.First > 60 || len(images) > 2 { // With the file owner.
+				if s := c.status(1); s.Next-s.First > 60 || len(images) > 3 { // With owner and typed.
 					return fmt.Errorf("p1 keeps %v and %+v", images, s)
 				}
 				return err

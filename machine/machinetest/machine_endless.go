@@ -36,7 +36,7 @@ func writeImage(image state.Image) ([]byte, error) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		panicked, _ = sim.Guard(func() { err = image(&to) })
+		panicked, _ = sim.Guard(func() { inPresentFormat(func() { err = image(&to) }) })
 	}()
 	for {
 		select {

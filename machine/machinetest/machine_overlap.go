@@ -26,7 +26,7 @@ func (t *trial) begin(step func()) (await func(), inTime bool) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		panicked, _ = sim.Guard(step)
+		panicked, _ = sim.Guard(func() { inPresentFormat(step) })
 	}()
 	await = func() {
 		<-done

@@ -169,16 +169,16 @@ func TestCheckMachineLetsAMachineChangeItsCommand(t *testing.T) {
 type (
 	Meta    struct{ Version int }
 	service struct {
-		Meta
+		Meta    any
 		Version int
 	}
-	// services counts in a field that another one hides. No result shows that count.
+	// services has a struct in an interface. No result shows it.
 	services map[string]service
 )
 
 func (m services) Apply(c state.Command) []byte {
 	s := m[string(c.Bytes)]
-	s.Meta.Version++
+	s.Meta = Meta{s.Version}
 	s.Version++
 	m[string(c.Bytes)] = s
 	return fmt.Append(nil, s.Version)
@@ -187,7 +187,7 @@ func (m services) Apply(c state.Command) []byte {
 func (m services) Snapshot() (state.Image, error) { return machine.MapImage(m), nil }
 func (m services) Restore(r io.Reader) error      { return machine.RestoreMap(m, r) }
 
-func TestCheckMachineNamesAShadowedField(t *testing.T) {
+func TestCheckMachineNamesAFieldThatIsRefused(t *testing.T) {
 	err := machinetest.CheckMachine(func() state.Machine { return services{} }, bytes.Fields([]byte("a b")))
-	require.ErrorContains(t, err, "by a tag such as `msgpack:\"MetaVersion\"`")
+	require.ErrorContains(t, err, "service.Meta, a machinetest_test.Meta: an interface forgets that type")
 }

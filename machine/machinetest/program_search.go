@@ -41,14 +41,15 @@ func (s *subject) playAll(first uint64, seeds int) []outcome {
 	var workers sync.WaitGroup
 	var next atomic.Int64
 	for range runtime.GOMAXPROCS(0) {
-		workers.Go(func() {
+		work := func() {
 			defer next.Store(int64(seeds)) // A finding, or a FailNow, ends the work of all.
 			for i := next.Add(1) - 1; i < int64(seeds); i = next.Add(1) - 1 {
 				if outcomes[i] = s.play(s.plan(first+uint64(i)), nil); outcomes[i].finding != nil {
 					return
 				}
 			}
-		})
+		}
+		workers.Go(func() { inPresentFormat(work) })
 	}
 	if workers.Wait(); s.t.Failed() && !failedBefore {
 		s.t.FailNow()

@@ -26,7 +26,7 @@ func (p *Part) tickDigest(own state.Digest) {
 		d.age, d.asking = 0, true
 		p.order(func(bool) { d.asking = false }, state.AskDigest())
 	}
-	e := &DiffersError{Process: p.net.Self(), At: own.At, States: true}
+	e := &DiffersError{Process: p.net.Self(), At: own.Position(), States: true}
 	for _, q := range p.peers {
 		// A later build may lay out the same state in another way.
 		switch s := q.stance; {

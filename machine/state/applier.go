@@ -39,6 +39,12 @@ type Config struct {
 	Digests func() bool
 	// Digested hears why a digest has failed, or nil after a success. It may be nil.
 	Digested func(err error)
+	// Typed decides whether machine.StructImage and machine.MapImage may write their format 2. If it is nil,
+	// they decide as outside a replica.
+	Typed func() bool
+	// Imaged hears that the machine has used these helpers or their restores, and whether with format 2. It
+	// may be called on any goroutine. It must be set if Typed is.
+	Imaged func(typed bool)
 	// First is the first instance of the history, or 0. Recover changes no file for a state below it.
 	First register.Instance
 	// Restores say where a whole history begins, and give its commands the positions that they had before.
@@ -68,6 +74,7 @@ type Applier struct {
 	agreed   Agreed
 	votes    Votes
 	digest   Digest
+	buffered bool // The machine puts a writer of its own between an image of format 2 and the digest.
 
 	floor     Floor
 	proposals []Vote
@@ -264,7 +271,8 @@ func (a *Applier) snapshot(owner string) (save func(to ImageWriter) (Base, error
 		return nil, errors.New("machine: the replica has no state: wait until it has fetched a snapshot")
 	}
 	var image Image
-	err = guarded("Snapshot", &a.last, func() (err error) {
+	call := a.newCall(true)
+	err = a.within(call, "Snapshot", &a.last, func() (err error) {
 		image, err = a.machine.Snapshot()
 		return err
 	})
@@ -274,7 +282,7 @@ func (a *Applier) snapshot(owner string) (save func(to ImageWriter) (Base, error
 	h, called := a.Head().ownedBy(owner), false
 	body := func(w io.Writer) error {
 		called = true
-		return guarded("Image", &h.Last, func() error { return image(w) })
+		return a.within(call, "Image", &h.Last, func() error { return image(w) })
 	}
 	return func(to ImageWriter) (Base, error) {
 		b, err := to(h.Order.Next, h.Encode(), body)
@@ -319,5 +327,6 @@ func (a *Applier) Reset(body io.Reader) error { return a.restoreMachine(body, a.
 
 // restoreMachine gives the machine the body of an image.
 func (a *Applier) restoreMachine(body io.Reader, last tob.Position) error {
-	return guarded("Restore", &last, func() error { return whole.Restore(a.machine.Restore, body) })
+	restore := func() error { return whole.Restore(a.machine.Restore, body) }
+	return a.within(a.newCall(false), "Restore", &last, restore)
 }

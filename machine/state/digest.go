@@ -17,14 +17,25 @@ type Digester interface {
 
 // Digest is the hash of a state. The zero Digest stands for none.
 type Digest struct {
-	At  tob.Position // Of the last entry before it, which is the last one of an instance.
+	// At is the Position, with typedDigest added to its offset if the state was hashed in format 2 of the
+	// helpers. Every build compares only digests with the same At, and so never those of different formats.
+	At  tob.Position
 	Sum uint64
 }
 
-// takeDigest hashes the state. A Snapshot that fails only leaves this digest out.
-func (a *Applier) takeDigest() error {
-	d := Digest{At: a.last}
-	err := guarded("Digest", &a.last, func() error {
+const typedDigest = 1 << 31
+
+// Position is that of the last entry before the digest, which is the last one of an instance.
+func (d Digest) Position() tob.Position {
+	d.At.Offset &^= typedDigest
+	return d.At
+}
+
+// hashState hashes in format 1 if the machine has a buffer. Behind that, format 2 would not know that it is
+// hashed, and would write what may differ between replicas: zones, and which memory is shared.
+func (a *Applier) hashState() (Digest, error) {
+	d, call := Digest{At: a.last}, a.newCall(!a.buffered)
+	err := a.within(call, "Digest", &a.last, func() error {
 		if m, ok := a.machine.(Digester); ok {
 			d.Sum = m.Digest()
 			return nil
@@ -38,6 +49,20 @@ func (a *Applier) takeDigest() error {
 		d.Sum = hash.Sum64()
 		return err
 	})
+	if call == nil || !call.Typed || !call.UsedTyped.Load() {
+		return d, err
+	}
+	if call.Buffered.Load() {
+		a.buffered = true
+		return a.hashState()
+	}
+	d.At.Offset |= typedDigest
+	return d, err
+}
+
+// takeDigest hashes the state. A Snapshot that fails only leaves this digest out.
+func (a *Applier) takeDigest() error {
+	d, err := a.hashState()
 	if _, panicked := errors.AsType[*PanicError](err); panicked {
 		return err
 	}

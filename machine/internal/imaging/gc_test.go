@@ -1,3 +1,0 @@
-package imaging_test
-
-import _ "paxon/internal/harness/lazygc"

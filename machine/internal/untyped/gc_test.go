@@ -1,0 +1,3 @@
+package untyped_test
+
+import _ "paxon/internal/harness/lazygc"
