@@ -43,9 +43,10 @@ func TestAMachineIsRestored(t *testing.T) {
 			s := newWordSite(t, paxon, earlier)
 			s.loseMajority()
 			s.restore(name)
-			s.roll(today, 1, 2, 3)
+			s.roll(today, 1, 3)
 			s.replaceThird(newcomerBegins)
-			s.roll(earlier, 4)
+			s.roll(earlier, 4) // The way back is open, because p2 has never run this build.
+			s.roll(today, 4, 2)
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package builds
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -24,6 +25,15 @@ func Today(t *testing.T, pkg string) (program string) {
 func Released(t *testing.T, pkg string) (program string) {
 	t.Helper()
 	return build(t, ReleasedTree(t), pkg, unoptimized)
+}
+
+// OnRelease returns the program of a package in the working tree, built with the last release as its Paxon.
+func OnRelease(t *testing.T, pkg string) (program string) {
+	t.Helper()
+	tree := ReleasedTree(t)
+	require.NoError(t, os.RemoveAll(filepath.Join(tree, pkg)))
+	require.NoError(t, os.CopyFS(filepath.Join(tree, pkg), os.DirFS(filepath.Join(root(t), pkg))))
+	return build(t, tree, pkg, unoptimized)
 }
 
 // unoptimized compiles faster.
