@@ -67,7 +67,9 @@ func typeOf(code string) (t reflect.Type, rest string) {
 	case code[0] == '{':
 		key, rest := typeOf(code[1:])
 		t, rest = typeOf(rest)
-		return reflect.MapOf(key, t), rest
+		if key.Comparable() {
+			return reflect.MapOf(key, t), rest
+		}
 	case int(code[0]-'A') < len(heldTypes):
 		return heldTypes[code[0]-'A'], code[1:]
 	}

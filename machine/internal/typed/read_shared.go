@@ -48,6 +48,9 @@ func (d *decoder) locate(at storedPlace, elem *shape) (v, list reflect.Value, in
 		list = reflect.MakeSlice(reflect.SliceOf(elem.t), at.length, at.length)
 		d.groups[at.group] = list
 	}
+	if list.Len() != at.length {
+		check(damaged("two lengths for one piece of shared memory"))
+	}
 	v = list.Index(index)
 	p := shapeOf(v.Type(), elem.options)
 	for _, step := range at.steps {
