@@ -3,6 +3,7 @@ package machine
 import (
 	"errors"
 	"os"
+	"slices"
 	"sync"
 
 	"paxon/internal/durable"
@@ -10,6 +11,7 @@ import (
 	"paxon/internal/services"
 	"paxon/internal/wait"
 	"paxon/machine/internal/dialect"
+	"paxon/node"
 )
 
 // formats decides whether StructImage and MapImage write format 2, which stores the types. A replica begins
@@ -58,24 +60,34 @@ func (f *formats) isTyped() bool {
 
 // decide also returns to format 1 while a replica runs an earlier build after all.
 func (f *formats) decide() (typed, used bool) {
-	h := f.host
-	if h.config.Node.Byzantine() {
+	if f.host.config.Node.Byzantine() {
 		return false, false
 	}
-	all, earlier := true, false
-	for _, m := range h.node.Members() {
-		votesOnly := m.Role == "auxiliary" || !h.config.Node.Composition.Roles.Keeps(m.ID)
-		if m.ID == h.node.ID() || votesOnly || m.Role == "leaving" {
-			continue
-		}
-		knows, met := hidden.Get(h.node).Knows(m.ID, services.FeatureTypedImages)
-		all = all && knows
-		earlier = earlier || met && !knows
-	}
+	all, earlier := f.survey()
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.typed = (f.typed || all) && !earlier
 	return f.typed, f.used
+}
+
+// survey reports whether all replicas are known to read format 2, and whether one is known not to. A newcomer
+// or a replica that lags does not know all replicas yet.
+func (f *formats) survey() (all, earlier bool) {
+	h, peers := f.host, hidden.Get(f.host.node)
+	epoch, _ := peers.Epochs()
+	members := h.node.Members()
+	all = slices.ContainsFunc(members, func(m node.Member) bool { return m.ID == h.node.ID() })
+	for _, m := range members {
+		votesOnly := m.Role == "auxiliary" || !h.config.Node.Composition.Roles.Keeps(m.ID)
+		if m.ID == h.node.ID() || votesOnly || m.Role == "leaving" {
+			continue
+		}
+		knows, met := peers.Knows(m.ID, services.FeatureTypedImages)
+		all = all && knows
+		earlier = earlier || met && !knows
+	}
+	_, told := peers.Epochs() // It now covers each greeting that was counted.
+	return all && epoch >= told, earlier
 }
 
 // record is the goroutine that decides after each new connection, and keeps the file up to date.

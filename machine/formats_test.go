@@ -13,6 +13,7 @@ import (
 	"paxon/machine"
 	"paxon/machine/image"
 	"paxon/machine/internal/typed"
+	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/register"
@@ -131,4 +132,37 @@ func TestApplyKeepsFormat1(t *testing.T) {
 		return result.String()
 	})
 	newDirectory(t).answers(m, "dump", "\x00\x01\x00")
+}
+
+// A newcomer knows no members at first. That must not count as having met them all.
+func TestANewcomerWaitsForAllReplicasToo(t *testing.T) {
+	upgraded := func(config *machine.Config, _ *counter) { forgetFormat(t, config) }
+	run(t, nodetest.Config{Spares: 1}, upgraded, func(c *cluster) {
+		c.Stop(1, 2, 3)
+		c.Start(1, 2, 4)
+		c.edit(node.Edit{Learn: []process.ID{4}, Addresses: map[process.ID]string{4: nodetest.Address(4)}})
+		c.do(c.at[4], "a", 1)
+		require.False(t, c.writesTypes(4), "p3 may have an earlier build")
+		c.Start(3)
+		c.pass(5 * time.Second)
+		require.True(t, c.writesTypes(4))
+	})
+}
+
+// p3 has missed that p4 was added, and has met all members that it knows of.
+func TestAReplicaThatLagsWaitsForTheLatestMembers(t *testing.T) {
+	upgraded := func(config *machine.Config, _ *counter) { forgetFormat(t, config) }
+	run(t, nodetest.Config{Spares: 1}, upgraded, func(c *cluster) {
+		c.Stop(1, 2, 3)
+		c.Start(1, 2, 4)
+		c.edit(node.Edit{Learn: []process.ID{4}, Addresses: map[process.ID]string{4: nodetest.Address(4)}})
+		c.do(c.at[4], "a", 1)
+		c.Stop(4)
+		for _, id := range []process.ID{1, 2} {
+			c.Delay(id, 3, 50*time.Millisecond)
+		}
+		c.Start(3)
+		c.do(c.at[3], "a", 2)
+		require.False(t, c.writesTypes(3), "p4 may have an earlier build")
+	})
 }

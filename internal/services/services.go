@@ -22,4 +22,7 @@ type Set struct {
 	// Knows says whether a peer had a feature at its last greeting, and whether there was one. Only a Node
 	// has it.
 	Knows func(p process.ID, feature string) (knows, met bool)
+	// Epochs returns the number of the latest configuration here, and the highest one that a greeting has
+	// told of. Only a Node has it.
+	Epochs func() (own, told uint64)
 }
