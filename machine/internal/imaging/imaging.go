@@ -21,24 +21,25 @@ func OfStruct(state any) func(io.Writer) error {
 	if refused == nil {
 		keepFirst(state)
 	}
-	return choose(refused, func() image { return untyped.OfStruct(state) },
+	return choose(reflect.TypeOf(state), refused, func() image { return untyped.OfStruct(state) },
 		func() image { return typed.OfStruct(state) })
 }
 
 // OfMap is machine.MapImage.
 func OfMap[M ~map[K]V, K cmp.Ordered, V any](m M) func(io.Writer) error {
-	return choose(untyped.CheckMap(reflect.TypeFor[M](), true), func() image { return untyped.OfMap(m) },
+	refused := untyped.CheckMap(reflect.TypeFor[M](), true)
+	return choose(reflect.TypeFor[*M](), refused, func() image { return untyped.OfMap(m) },
 		func() image { return typed.OfMap(m) })
 }
 
 // choose captures a state in the format of the current call, unless its type is refused.
-func choose(refused error, first, second func() image) image {
+func choose(pointer reflect.Type, refused error, first, second func() image) image {
 	call := dialect.Current()
 	call.Used.Store(true)
 	if refused != nil {
 		return func(io.Writer) error { return refused }
 	}
-	if !call.Typed {
+	if !call.Typed || typed.NeedsMsgpack(pointer) {
 		return first()
 	}
 	call.UsedTyped.Store(true)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/machine/internal/dialect"
 	"paxon/machine/internal/imaging"
@@ -157,6 +158,28 @@ func TestARestoreEmptiesACacheAndKeepsALocalField(t *testing.T) {
 	err := imaging.OfStruct(&foreign{})(io.Discard)
 	assert.ErrorContains(t, err, "`msgpack:\"-,reset\"` if it is a cache")
 	assert.ErrorContains(t, err, "`msgpack:\"-\"` if it is local")
+}
+
+// indexed rebuilds its index as it is read, and leaves the writing to the library.
+type indexed struct {
+	Names []string
+	count int `msgpack:"-"`
+}
+
+func (x *indexed) DecodeMsgpack(d *msgpack.Decoder) error {
+	type plain indexed
+	err := d.Decode((*plain)(x))
+	x.count = len(x.Names)
+	return err
+}
+
+func TestATypeThatOnlyDecodesItselfStillDoes(t *testing.T) {
+	type state struct{ Teams map[int]indexed }
+	live, back := &state{map[int]indexed{1: {[]string{"ann"}, 1}}}, &state{}
+	require.NoError(t, imaging.RestoreStruct(back, written(t, imaging.OfStruct(live))))
+	assert.Equal(t, live, back)
+	require.NoError(t, imaging.RestoreMap(back.Teams, written(t, imaging.OfMap(live.Teams))))
+	assert.Equal(t, live, back)
 }
 
 func TestAMapAndAStructAreToldApart(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"encoding/gob"
 	"errors"
 	"fmt"
+	"io"
 	"math/big"
 	"reflect"
 	"slices"
@@ -37,8 +38,7 @@ func wayOf(plain *shape) way {
 	switch t := plain.t; {
 	case t == reflect.TypeFor[time.Time](), t.Kind() == reflect.Pointer, t.Kind() == reflect.Interface:
 		return noWay
-	case (has[msgpack.CustomEncoder](t) || has[msgpack.Marshaler](t)) &&
-		(has[msgpack.CustomDecoder](t) || has[msgpack.Unmarshaler](t)):
+	case (has[msgpack.CustomEncoder](t) || has[msgpack.Marshaler](t)) && decodesMsgpack(t):
 		return byMsgpack
 	case has[encoding.BinaryMarshaler](t) && has[encoding.BinaryUnmarshaler](t):
 		return byBinary
@@ -50,6 +50,18 @@ func wayOf(plain *shape) way {
 	default:
 		return noWay
 	}
+}
+
+func decodesMsgpack(t reflect.Type) bool {
+	return has[msgpack.CustomDecoder](t) || has[msgpack.Unmarshaler](t)
+}
+
+// NeedsMsgpack reports whether a state has a struct that decodes itself from MessagePack without encoding
+// itself, and has fields that are not stored. Its method may rebuild those, and this format would not call
+// it. The type is that of a pointer to the state.
+func NeedsMsgpack(pointer reflect.Type) bool {
+	root := rootOf(pointer)
+	return root.reaches(func(s *shape) bool { return s != root.elem && s.omits && decodesMsgpack(s.t) })
 }
 
 var errNoMethod = errors.New("it lacks the method")
@@ -144,7 +156,8 @@ type methods struct {
 	strict   bool
 	visible  func() bool // The value can be stored by its kind.
 	timed    func() bool
-	storable func() []int // The fields that can be stored beside the bytes.
+	storable func() []int // The fields that may be stored beside the bytes.
+	doubtful func() []int // The fields for which that depends on the value.
 	zero     func() *form
 	zeroSum  func() uint64 // See hasher.normal.
 }
@@ -170,6 +183,16 @@ func newMethods(s *shape) *methods {
 		for i, f := range s.elem.fields {
 			unstorable := func(part *shape) bool { return part.kind == kindUnset || part.isPartial() }
 			if !f.shape.reaches(unstorable) {
+				indexes = append(indexes, i)
+			}
+		}
+		return indexes
+	})
+	m.doubtful = sync.OnceValue(func() (indexes []int) {
+		mayRefuse := func(part *shape) bool { return part.kind == kindInterface || part.way == byLibrary }
+		for i, f := range s.elem.fields {
+			// The trial of a field that leads back to the type might never end.
+			if f.shape.reaches(mayRefuse) && !slices.Contains(f.shape.reachable(always), s) {
 				indexes = append(indexes, i)
 			}
 		}
@@ -244,14 +267,23 @@ func (f *form) preferGob(s *shape, v, back reflect.Value) bool {
 	return true
 }
 
-// changed returns the indexes of the fields that differ in two coded values, and can be stored.
+// changed returns the indexes of the fields that differ in two coded values, and can be stored. Any other
+// field, such as a logger or a struct in an interface, is left to the methods.
 func (s *shape) changed(v, back reflect.Value) (indexes []int) {
 	for _, i := range s.methods.storable() {
-		if f := s.elem.fields[i]; !isSame(f.of(v), f.of(back)) {
+		f := s.elem.fields[i]
+		if isSame(f.of(v), f.of(back)) {
+			continue
+		}
+		if !slices.Contains(s.methods.doubtful(), i) || canStore(f.shape, f.of(v)) {
 			indexes = append(indexes, i)
 		}
 	}
 	return indexes
+}
+
+func canStore(s *shape, v reflect.Value) bool {
+	return guarded(func() { capturePart(s, v).write(newOutput(io.Discard)) }) == nil
 }
 
 // checkHidden refuses a value whose unexported fields are lost, although no method has chosen that.

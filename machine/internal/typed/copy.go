@@ -2,6 +2,7 @@ package typed
 
 import (
 	"errors"
+	"math"
 	"reflect"
 	"unsafe"
 )
@@ -95,6 +96,14 @@ func captureOf(s *shape, pointer reflect.Value, room int) (*capture, error) {
 		c.value(s.elem, c.pointer.Elem())
 	})
 	return c.capture, err
+}
+
+// capturePart copies an addressable value as if it were a whole state, and borrows nothing.
+func capturePart(s *shape, v reflect.Value) *capture {
+	c, err := captureOf(&shape{kind: kindPointer, t: v.Addr().Type(), elem: s}, v.Addr(), math.MaxInt)
+	check(err)
+	c.findPlaces()
+	return c
 }
 
 // assign sets the stored fields of a struct. The state may be the machine itself, whose locks and other

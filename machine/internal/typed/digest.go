@@ -272,12 +272,7 @@ func normal(s *shape, f *form, optional bool) (sum uint64) {
 	if z, is := reflect.TypeAssert[interface{ IsZero() bool }](back); optional && is && z.IsZero() {
 		return 0
 	}
-	byKind := func() {
-		c, err := captureOf(&shape{kind: kindPointer, t: back.Type(), elem: s.elem}, back, math.MaxInt)
-		check(err)
-		c.findPlaces()
-		sum = c.digest()
-	}
+	byKind := func() { sum = capturePart(s.elem, back.Elem()).digest() }
 	if s.methods.timed() && s.methods.visible() && guarded(byKind) == nil {
 		return sum
 	}

@@ -183,7 +183,7 @@ func (d *decoder) list(s, p *shape, v reflect.Value) {
 	case n == 0:
 		v.Set(reflect.MakeSlice(p.t, 0, 0))
 	default:
-		v.Grow(n) // Unlike MakeSlice, it allocates only the elements.
+		v.Grow(d.reserve(n)) // Unlike MakeSlice, it allocates only the elements.
 		v.SetLen(n)
 		v.SetCap(n) // Two copies of the slice must not append into the same memory.
 	}
@@ -211,7 +211,7 @@ func (d *decoder) entries(s, p *shape, v reflect.Value, head uint64) {
 	m := d.into
 	d.into = reflect.Value{}
 	if !m.IsValid() {
-		m = reflect.MakeMapWithSize(p.t, n)
+		m = reflect.MakeMapWithSize(p.t, d.reserve(n))
 	}
 	v.Set(m)
 	if shared {

@@ -45,7 +45,7 @@ func (d *decoder) locate(at storedPlace, elem *shape) (v, list reflect.Value, in
 	}
 	list, index = d.groups[at.group], at.index
 	if !list.IsValid() {
-		list = reflect.MakeSlice(reflect.SliceOf(elem.t), at.length, at.length)
+		list = reflect.MakeSlice(reflect.SliceOf(elem.t), at.length, d.reserve(at.length))
 		d.groups[at.group] = list
 	}
 	if list.Len() != at.length {

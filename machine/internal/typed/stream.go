@@ -84,6 +84,7 @@ type input struct {
 	buffer []byte
 	next   int // The first byte of the buffer that is unread.
 	total  int // So many bytes have come.
+	taken  int // So many elements have got memory.
 }
 
 func damaged(what string) error {
@@ -165,6 +166,12 @@ func (in *input) expect(n uint64) int {
 		in.needMore()
 	}
 	return int(n)
+}
+
+// reserve is expect for elements that get memory now. It counts them all, because lists may be nested.
+func (in *input) reserve(n int) int {
+	in.taken = in.expect(uint64(in.taken) + uint64(n))
+	return n
 }
 
 // piece returns between 1 and n bytes. They are valid until the next call of a method.

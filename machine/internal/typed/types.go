@@ -46,7 +46,8 @@ func (o *output) types(root *shape) map[*shape]int {
 }
 
 func (in *input) types() []shape {
-	all := make([]shape, in.count())
+	const mostShapes = 1 << 18 // The largest programs have fewer types.
+	all := make([]shape, in.expect(uint64(in.below(mostShapes))))
 	part := func() *shape { return &all[in.below(len(all))] }
 	for i := range all {
 		s := &all[i]

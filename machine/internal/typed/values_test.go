@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"math"
 	"math/big"
 	"net"
@@ -88,6 +89,30 @@ func TestValuesComeBackEqual(t *testing.T) {
 	assert.Len(t, trip(t, map[float64]int{math.NaN(): 1, math.NaN(): 2}), 2)
 }
 
+// envelope stores a struct in an interface by its own methods.
+type envelope struct {
+	Event any
+	Log   *slog.Logger
+	Seen  any
+}
+
+type paid struct {
+	Tags []string `json:",omitempty"`
+}
+
+func (e envelope) MarshalBinary() ([]byte, error) { return json.Marshal(e.Event) }
+
+func (e *envelope) UnmarshalBinary(b []byte) error {
+	event := &paid{}
+	e.Event = event
+	return json.Unmarshal(b, event)
+}
+
+func TestAFieldThatCannotBeStoredIsLeftToTheMethods(t *testing.T) {
+	back := trip(t, envelope{&paid{[]string{}}, slog.Default(), 7})
+	assert.Equal(t, envelope{&paid{}, nil, 7}, back)
+}
+
 func TestKeysThatBecomeOne(t *testing.T) {
 	type key struct{ Shown, cached int }
 	type lax struct {
@@ -153,7 +178,6 @@ func TestAValueThatWouldBeLostIsRefused(t *testing.T) {
 	isRefused[fmt.Stringer](t, time.January, "an interface forgets that type")
 	comesBack[fmt.Stringer](t, time.Second)
 	isRefused[any](t, loop, "a *typed_test.ring: an interface forgets that type")
-	isRefused(t, user{Owner: loop}, "user.Owner, a *typed_test.ring: an interface forgets")
 	isRefused(t, constant{loop}, "it is part of a cycle")
 	block := make([]byte, 8)
 	isRefused(t, struct {
