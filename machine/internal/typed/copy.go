@@ -19,6 +19,7 @@ type capture struct {
 	loan     *loan // That of the whole state, or nil.
 	loans    []*loan
 	places   map[reference]*place // See findPlaces.
+	groups   int                  // So many have places.
 }
 
 // reference identifies a map, a coded value, or the elements to which a pointer or a slice leads.
@@ -76,6 +77,14 @@ type copier struct {
 	pointed marks                     // The first bytes of the values that pointers have led to.
 	copies  map[origin]unsafe.Pointer // Of these values. It is nil until a pointer has come twice.
 	path    map[reference]bool        // See acyclic.
+	recent  [31]repeat                // By their addresses.
+}
+
+// repeat is a slice of flat values that has been copied. Many entries of a state may have the same one.
+type repeat struct {
+	original reference
+	copy     unsafe.Pointer
+	repeated bool // It has two spans, which show that it is shared.
 }
 
 var errTooLarge = errors.New("machine: the state is too large")
@@ -91,7 +100,7 @@ func captureOf(s *shape, pointer reflect.Value, room int) (*capture, error) {
 		assign(s.elem, c.pointer.Elem(), pointer.Elem())
 		c.note(s, pointer.Pointer(), c.pointer)
 		c.pointed.set(pointer.Pointer(), pointer.Pointer()+1)
-		c.loan = c.beginLoan(s)
+		c.loan = c.beginLoan(s, run{all: reflect.SliceAt(s.elem.t, c.pointer.UnsafePointer(), 1)}, 1)
 		defer c.endLoan(c.loan)
 		c.value(s.elem, c.pointer.Elem())
 	})
@@ -118,11 +127,11 @@ func assign(s *shape, to, from reflect.Value) {
 	}
 }
 
-func (c *copier) beginLoan(s *shape) *loan {
+func (c *copier) beginLoan(s *shape, values run, length int) *loan {
 	if c.behind > 0 || c.limited {
 		return nil
 	}
-	c.lending = newLoan(s)
+	c.lending = newLoan(s, values, length)
 	return c.lending
 }
 
@@ -241,7 +250,7 @@ func (c *copier) follow(s *shape, v reflect.Value) {
 	c.value(s.elem, target)
 }
 
-// redirect lets a pointer lead to the copy of its value.
+// redirect lets a pointer or a slice lead to its copy.
 func (c *copier) redirect(s *shape, pointer reflect.Value, to unsafe.Pointer) {
 	start := pointer.Pointer()
 	*(*unsafe.Pointer)(addressOf(pointer)) = to
@@ -261,20 +270,34 @@ func (c *copier) indexCopies() {
 }
 
 func (c *copier) slice(s *shape, v reflect.Value) {
-	original, start, n := listReference(s, v), v.Pointer(), v.Len()
+	start, n := v.Pointer(), v.Len()
 	if n == 0 {
 		return
 	}
-	if c.lending != nil && s.lendsBytes() {
-		c.lending.take(v)
-		c.note(s, start, v)
+	if c.lending != nil && s.lent {
+		if borrowed := c.lending.take((*[]byte)(addressOf(v))); !borrowed {
+			c.note(s, start, v)
+		}
+		return
+	}
+	original := listReference(s, v)
+	last := &c.recent[start/8%uintptr(len(c.recent))]
+	v.SetCap(n) // A method of the program may append to the copy.
+	if last.original == original {
+		*(*unsafe.Pointer)(addressOf(v)) = last.copy
+		if !last.repeated {
+			c.note(s, start, v)
+		}
+		last.repeated = true
 		return
 	}
 	r := c.allocate(s.elem, n)
 	copied := r.all.Slice(r.from, r.from+n)
 	reflect.Copy(copied, v)
-	v.Set(copied)
-	c.note(s, start, v)
+	c.redirect(s, v, copied.UnsafePointer())
+	if s.elem.flat {
+		*last = repeat{original: original, copy: copied.UnsafePointer()}
+	}
 	c.acyclic(s, original, r)
 }
 
@@ -308,7 +331,7 @@ func (c *copier) list(s *shape, m reflect.Value) {
 		l.keys.at(i).SetIterKey(entry)
 		l.values.at(i).SetIterValue(entry)
 	}
-	l.loan = c.beginLoan(s)
+	l.loan = c.beginLoan(s, l.values, n)
 	defer c.endLoan(l.loan)
 	c.behind++
 	c.elements(s.key, l.keys, n)

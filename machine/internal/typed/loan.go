@@ -2,7 +2,6 @@ package typed
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"reflect"
 	"runtime"
@@ -42,15 +41,13 @@ type lender struct {
 // loan covers the bytes in one map of the state, or in a state that has only lists.
 type loan struct {
 	*lender
+	of      *shape // That of the values which it covers.
+	values  run
+	length  int
 	copied  int
 	borrows bool // Some slice is not copied.
 	sum     uint64
 	repay   func() // It gives back what the loan has taken from the pool. Only one call counts.
-}
-
-// lendsBytes reports whether a type is one whose values a loan covers.
-func (s *shape) lendsBytes() bool {
-	return s.t == reflect.TypeFor[[]byte]() || s.t == reflect.TypeFor[json.RawMessage]()
 }
 
 // isTree reports whether a type has only flat values, structs and lists, and does not contain itself. A walk
@@ -72,7 +69,7 @@ func (s *shape) isTree(outer ...*shape) bool {
 }
 
 // newLoan returns nil if the bytes in the elements of a map or a pointer must be copied.
-func newLoan(s *shape) *loan {
+func newLoan(s *shape, values run, length int) *loan {
 	if s.elem.flat || s.key != nil && !s.key.flat || !s.elem.isTree() {
 		return nil
 	}
@@ -81,22 +78,49 @@ func newLoan(s *shape) *loan {
 	if from.changed.Load() {
 		return nil
 	}
-	return &loan{lender: from}
+	return &loan{lender: from, of: s.elem, values: values, length: length}
 }
 
 func fromPool(copied int) int64 { return int64(max(0, copied-ownBytes)) }
 
 // take copies or borrows a slice of bytes that is not empty.
-func (l *loan) take(v reflect.Value) {
-	copied := l.copied + v.Len() + sliceBytes
-	if more := fromPool(copied) - fromPool(l.copied); more > 0 && l.pooled.Load()+more > pooledBytes {
+func (l *loan) take(b *[]byte) (borrowed bool) {
+	copied := l.copied + len(*b) + sliceBytes
+	more := fromPool(copied) - fromPool(l.copied)
+	borrowed = more > 0 && l.pooled.Load()+more > pooledBytes
+	if borrowed {
 		l.borrows = true
 	} else {
 		l.pooled.Add(more)
 		l.copied = copied
-		v.SetBytes(bytes.Clone(v.Bytes()))
+		*b = bytes.Clone(*b)
 	}
-	l.sum += termOf(v.Bytes(), xxh3.Hash(v.Bytes()))
+	l.sum += termOf(*b, xxh3.Hash(*b))
+	return borrowed
+}
+
+// noteBorrowed adds the spans of the borrowed slices. They keep their addresses, so commands need not wait
+// for this. It also adds the memory of the copied ones, which overlaps nothing.
+func (c *capture) noteBorrowed(l *loan) {
+	for i := 0; l.borrows && i < l.length; i++ {
+		c.noteBytes(l.of, l.values.at(i))
+	}
+}
+
+func (c *capture) noteBytes(s *shape, v reflect.Value) {
+	switch {
+	case s.flat, s.kind == kindCoded:
+	case s.kind == kindStruct:
+		for _, f := range s.fields {
+			c.noteBytes(f.shape, f.of(v))
+		}
+	case !s.lent:
+		for i := 0; !s.elem.flat && i < v.Len(); i++ {
+			c.noteBytes(s.elem, v.Index(i))
+		}
+	case v.Len() > 0:
+		c.note(s, v.Pointer(), v)
+	}
 }
 
 // termOf includes the address, so that two slices cannot swap their bytes unnoticed.
@@ -115,7 +139,7 @@ type audit struct {
 	sum  uint64
 }
 
-func (a *audit) covers(s *shape) bool { return a.loan != nil && s.lendsBytes() }
+func (a *audit) covers(s *shape) bool { return a.loan != nil && s.lent }
 
 // begin does nothing for nil. Loans do not nest.
 func (a *audit) begin(l *loan) {

@@ -43,19 +43,20 @@ func (c *capture) note(s *shape, start uintptr, copied reflect.Value) {
 }
 
 type group struct {
+	id     int // In the order of the addresses, which differs between replicas.
 	elem   *shape
 	length int
 }
 
 type place struct {
-	*group
+	group
 	index int
 	steps []int
 }
 
 // mayOverlap returns the spans that are left to sort. A map of all used bytes rules most out, unless the
 // spans are few and so large that this map would cost more.
-func (c *capture) mayOverlap() (some []span) {
+func (c *capture) mayOverlap() []span {
 	const largeBytes = 256
 	var count, size uintptr
 	for _, chunk := range c.spans {
@@ -74,20 +75,22 @@ func (c *capture) mayOverlap() (some []span) {
 			}
 		}
 	}
-	for i := 0; i < len(c.spans) && twice.pages != nil; i++ {
-		for _, s := range c.spans[i] {
-			if twice.hasAny(s.start, s.end()) {
-				some = append(some, s)
-			}
-		}
+	if twice.pages == nil {
+		return nil
 	}
-	return some
+	for i, chunk := range c.spans {
+		c.spans[i] = slices.DeleteFunc(chunk, func(s span) bool { return !twice.hasAny(s.start, s.end()) })
+	}
+	return slices.Concat(c.spans...)
 }
 
 // findPlaces runs once, after the pause.
 func (c *capture) findPlaces() {
+	for _, l := range c.loans {
+		c.noteBorrowed(l)
+	}
 	shared := c.mayOverlap()
-	c.spans, c.places = nil, map[reference]*place{}
+	c.spans, c.places = nil, make(map[reference]*place, len(shared))
 	slices.SortFunc(shared, func(a, b span) int { return cmp.Compare(a.start, b.start) })
 	for len(shared) > 0 {
 		n, end := 1, shared[0].end()
@@ -113,7 +116,8 @@ func (c *capture) addGroup(spans []span, end uintptr) {
 		}
 	}
 	size := outer.t.Size()
-	g := &group{outer, int((end - start + size - 1) / size)}
+	g := group{c.groups, outer, int((end - start + size - 1) / size)}
+	c.groups++
 	here := map[*shape]*place{} // The places at one start, by the shapes of their elements.
 	for i, s := range spans {
 		if i > 0 && s.start != spans[i-1].start {
@@ -142,7 +146,7 @@ func contains(outer, inner *shape) bool {
 	return within
 }
 
-func (g *group) placeOf(s span, offset uintptr) *place {
+func (g group) placeOf(s span, offset uintptr) *place {
 	size := g.elem.t.Size()
 	steps, found := stepsTo(g.elem, s.shape.elem, offset%size)
 	if !found {

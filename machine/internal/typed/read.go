@@ -142,6 +142,12 @@ func (d *decoder) pointer(s, p *shape, v reflect.Value, head uint64) {
 	switch {
 	case head == headNil:
 		v.SetZero()
+	case head%2 == 1 && p.flat && (p.kind == kindTime || p.kind == kindCoded):
+		// Each field that is no pointer any more gets its own copy.
+		as := shapeOf(reflect.PointerTo(p.t), p.options)
+		shared := reflect.New(as.t).Elem()
+		d.pointer(s, as, shared, head)
+		v.Set(shared.Elem())
 	case p.kind != kindPointer && head%2 == 1:
 		d.misfit("a shared "+s.String(), p)
 	case p.kind != kindPointer:

@@ -2,6 +2,7 @@ package typed
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -51,6 +52,7 @@ type shape struct {
 	t reflect.Type
 	options
 	flat       bool     // An assignment copies all that can change.
+	lent       bool     // It is a slice of bytes that a loan may cover.
 	positional bool     // The struct has the option as_array, so its fields may be renamed.
 	givenUp    []string // The names whose stored values the struct drops.
 	hidden     [][]int  // The indexes of the unexported fields that hold state.
@@ -165,6 +167,7 @@ func (s *shape) describeReference() {
 	switch t := s.t; t.Kind() {
 	case reflect.Slice:
 		s.kind, s.elem = kindSlice, describe(t.Elem(), s.options)
+		s.lent = t == reflect.TypeFor[[]byte]() || t == reflect.TypeFor[json.RawMessage]()
 	case reflect.Map:
 		s.kind, s.key, s.elem = kindMap, describe(t.Key(), s.options), describe(t.Elem(), s.options)
 	case reflect.Pointer:

@@ -3,10 +3,12 @@ package typed_test
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"math/big"
 	"math/rand/v2"
 	"net"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -189,5 +191,24 @@ func TestSharedMemoryThatChangesItsType(t *testing.T) {
 	require.NoError(t, err)
 	assert.Same(t, back.A, back.B)
 	isRefusedAs[two[*int32, *int64]](t, two[*int32, *int32]{one, one}, "with a field of another type")
-	isRefusedAs[two[int32, int32]](t, two[*int32, *int32]{one, one}, "a shared *int32")
+	isRefusedAs[two[[]int32, []int32]](t, two[*[]int32, *[]int32]{&list, &list}, "a shared *[]int32")
+	now := time.Unix(5, 0).UTC()
+	opensAs(t, two[*time.Time, *time.Time]{&now, &now}, two[time.Time, time.Time]{now, now})
+}
+
+func TestBorrowedBytesComeBackShared(t *testing.T) {
+	type request struct {
+		All   []byte
+		Parts [][]byte
+	}
+	requests := make([]request, 100)
+	byNumber := map[int]request{}
+	for i := range requests {
+		all := make([]byte, 100<<10)
+		requests[i] = request{all, [][]byte{all[8:16]}}
+		byNumber[i] = requests[i]
+	}
+	for _, r := range slices.AppendSeq(trip(t, requests), maps.Values(trip(t, byNumber))) {
+		require.Same(t, &r.All[8], &r.Parts[0][0])
+	}
 }

@@ -113,6 +113,24 @@ func TestAFieldThatCannotBeStoredIsLeftToTheMethods(t *testing.T) {
 	assert.Equal(t, envelope{&paid{}, nil, 7}, back)
 }
 
+// line appends to its receiver, which is harmless to a slice without spare room.
+type line []byte
+
+func (l line) MarshalText() ([]byte, error) { return append(l, '\n'), nil }
+
+func (l *line) UnmarshalText(b []byte) error {
+	*l = bytes.TrimSuffix(b, []byte("\n"))
+	return nil
+}
+
+func TestAMethodCannotAppendIntoAnotherValue(t *testing.T) {
+	lines := make([]line, 20)
+	for i := range lines {
+		lines[i] = line{'a' + byte(i)}
+	}
+	comesBack(t, lines)
+}
+
 func TestKeysThatBecomeOne(t *testing.T) {
 	type key struct{ Shown, cached int }
 	type lax struct {

@@ -23,7 +23,8 @@ type encoder struct {
 	output
 	audit
 	shapes    map[*shape]int
-	groups    map[*group]int
+	numbers   []int       // For the id of each group, 1 more than its number, once it has occurred.
+	occurred  int         // So many groups have.
 	written   map[any]int // The number of each shared pointer and map, by its place or its listing.
 	helds     helds
 	locations locations
@@ -34,7 +35,7 @@ type encoder struct {
 
 func (c *capture) write(to output) {
 	e := &encoder{
-		capture: c, output: to, groups: map[*group]int{}, written: map[any]int{}, helds: helds{},
+		capture: c, output: to, numbers: make([]int, c.groups), written: map[any]int{}, helds: helds{},
 		locations: locations{}, sorter: newHasher(c, true),
 	}
 	e.shapes = e.types(c.root)
@@ -175,12 +176,11 @@ func (e *encoder) place(p *place) {
 	if p == nil {
 		return
 	}
-	number, met := e.groups[p.group]
-	if !met {
-		number = len(e.groups)
-		e.groups[p.group] = number
+	if e.numbers[p.id] == 0 {
+		e.occurred++
+		e.numbers[p.id] = e.occurred
 	}
-	e.count(number)
+	e.count(e.numbers[p.id] - 1)
 	e.count(p.length)
 	e.count(p.index)
 	e.count(len(p.steps))
