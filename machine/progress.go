@@ -6,6 +6,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"paxon/internal/readers"
 	"paxon/internal/wait"
 	"paxon/machine/state"
 	"paxon/register"
@@ -21,7 +22,7 @@ type progress struct {
 	mu      sync.Mutex
 	trail   state.Trail
 	changed wait.Event
-	rounds  []*round // Those that wait for the applier.
+	rounds  []*readers.Round // Those that wait for the applier.
 }
 
 // maxRounds bounds progress.rounds. The readers of further rounds wait for each change instead.
@@ -41,10 +42,10 @@ func (p *progress) follow(a *state.Applier) {
 	p.next.Store(uint64(p.trail.Next))
 	p.atCut.Store(p.trail.Held)
 	p.changed.Fire()
-	p.rounds = slices.DeleteFunc(p.rounds, func(r *round) bool {
-		reached := r.next() <= p.trail.Next
+	p.rounds = slices.DeleteFunc(p.rounds, func(r *readers.Round) bool {
+		reached := r.Next() <= p.trail.Next
 		if reached {
-			r.end()
+			r.End()
 		}
 		return reached
 	})
@@ -64,11 +65,11 @@ func (p *progress) watch() <-chan struct{} {
 }
 
 // end ends a round once its instances are applied, so that its readers wake only once.
-func (p *progress) end(r *round) {
+func (p *progress) end(r *readers.Round) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if r.next() <= p.trail.Next || len(p.rounds) == maxRounds {
-		r.end()
+	if r.Next() <= p.trail.Next || len(p.rounds) == maxRounds {
+		r.End()
 		return
 	}
 	p.rounds = append(p.rounds, r)

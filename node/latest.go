@@ -3,12 +3,11 @@ package node
 import (
 	"context"
 
+	"paxon/internal/readers"
 	"paxon/machine/survey"
-	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
-	"paxon/tob"
 )
 
 // featureSurveys says that a process answers the surveys of survey.Retrofit.
@@ -33,58 +32,36 @@ func (n *Node) AwaitLatest(ctx context.Context) error {
 	if err := n.AwaitFounding(ctx); err != nil {
 		return err
 	}
-	read, err := host.Ask(ctx, n.host, n.latest.join)
-	if err != nil {
-		return err
+	round, _ := n.latest.queue.Join()
+	defer n.latest.queue.Leave(round)
+	select { // The round is also done when the process stops.
+	case <-round.Done:
+	case <-ctx.Done():
+		return n.host.Cause(ctx)
 	}
-	if _, err := host.Await(ctx, n.host, read.done); err != nil {
-		return err
-	}
-	if read.next <= 1 {
+	if n.hasBelow(round.Next()) {
 		return nil
 	}
-	return n.Cursor(tob.Position{Instance: read.next - 1}).Wait(ctx)
+	return n.host.Until(ctx, &n.grown, func() bool { return n.hasBelow(round.Next()) })
 }
 
-// latest runs the reads of AwaitLatest, one at a time. A read cannot be cancelled, and its result may be
-// older than a later call. So all later calls share the next read, and callers that give up leave at most
-// two behind. The type belongs to the event loop.
+// hasBelow reports whether the history has come as far as an instance.
+func (n *Node) hasBelow(l register.Instance) bool {
+	_, next := n.host.Storage.History.Bounds()
+	return l <= max(next, 1)
+}
+
+// latest is the linearizable reads of a process.
 type latest struct {
-	reads    *survey.Reads
-	inFlight bool
-	waiting  *sharedRead // It begins after the one in flight. It may be nil.
+	reads *survey.Reads // It belongs to the event loop.
+	queue *readers.Queue
 }
 
-// sharedRead is one read, for any number of callers.
-type sharedRead struct {
-	done chan struct{}
-	next register.Instance // The first that the callers do not need. It is set before done is closed.
-}
-
-// join returns a read that begins now or later.
-func (l *latest) join() *sharedRead {
-	if l.waiting == nil {
-		l.waiting = &sharedRead{done: make(chan struct{})}
-	}
-	read := l.waiting
-	l.begin()
-	return read
-}
-
-// begin starts the read that waits, unless another one is in flight.
-func (l *latest) begin() {
-	if l.inFlight || l.waiting == nil {
-		return
-	}
-	read := l.waiting
-	l.waiting = nil
-	l.inFlight = true
-	l.reads.Read(func(next register.Instance) {
-		read.next = next
-		close(read.done)
-		l.inFlight = false
-		l.begin()
-	})
+// followReads takes the reads of the parts that are being built.
+func (n *Node) followReads(reads *survey.Reads) {
+	reads.Lacks = n.lacksSurveys
+	end := func(r *readers.Round) { r.End() }
+	n.latest = latest{reads, readers.NewQueue(n.host.Stopped, reads, n.inbox.Post, end)}
 }
 
 // lacksSurveys reports whether the last greeting of a process has shown that it answers no surveys.

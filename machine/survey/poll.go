@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"time"
 
 	"paxon/process"
 	"paxon/register"
@@ -12,12 +13,23 @@ import (
 // unknown stands for an instance that is still to be found. It is above all others.
 const unknown = register.Instance(math.MaxUint64)
 
-// poll is the last survey of a process.
+// polls is the open surveys of a process: those whose reads have not all returned. A look at the lease and a
+// no-op count as surveys that nobody answers.
+type polls struct {
+	config   register.Config
+	request  Survey // That of the last one.
+	open     []poll // The oldest first.
+	memory   process.Derived[[]poll]
+	returned int                           // The number of reads that have returned.
+	lacking  process.Derived[[]process.ID] // The memory of vacant.
+}
+
+// poll is one survey.
 type poll struct {
-	config  register.Config
-	request Survey
-	answers []answer                      // In ascending order of their senders.
-	lacking process.Derived[[]process.ID] // The memory of vacant.
+	number  uint64
+	end     int // So many reads were called before it began.
+	began   time.Duration
+	answers []answer // In ascending order of their senders.
 }
 
 type answer struct {
@@ -25,38 +37,77 @@ type answer struct {
 	held register.Held
 }
 
-// begin starts the next survey. Answers to earlier ones no longer count.
-func (p *poll) begin(from register.Instance) {
+// begin starts a survey for the first reads of the queue. It replaces the last one if that has as many.
+func (p *polls) begin(from register.Instance, reads int) {
 	p.request.ID.Number++
-	p.request.From, p.answers = from, p.answers[:0]
+	p.request.From = from
+	if p.covered() < reads {
+		p.open = process.Push(p.open, &p.memory, poll{end: p.returned + reads})
+	}
+	p.last().number, p.last().answers = p.request.ID.Number, nil
 }
 
-func (p *poll) find(from process.ID) (i int, answered bool) {
-	return slices.BinarySearchFunc(p.answers, from, func(a answer, from process.ID) int {
+func (p *polls) last() *poll { return &p.open[len(p.open)-1] }
+
+// covered is how many reads of the queue were called before the last survey began.
+func (p *polls) covered() int {
+	if len(p.open) == 0 {
+		return 0
+	}
+	return p.last().end - p.returned
+}
+
+// drop notes that the first read of the queue has returned.
+func (p *polls) drop() {
+	p.returned++
+	if p.returned == p.open[0].end {
+		p.open[0] = poll{}
+		p.open = p.open[1:]
+	}
+}
+
+func (s *poll) find(from process.ID) (i int, answered bool) {
+	return slices.BinarySearchFunc(s.answers, from, func(a answer, from process.ID) int {
 		return cmp.Compare(a.from, from)
 	})
 }
 
-// add takes the first answer of each process to this survey, and reports whether m is one.
-func (p *poll) add(from process.ID, m Held) bool {
-	i, answered := p.find(from)
-	if answered || m.ID != p.request.ID {
-		return false
+// add gives an answer to those surveys that have none of its sender yet, and returns them. It counts for its
+// own survey and for all earlier ones, because it is younger than their reads. So only the last SURVEY is
+// ever repeated.
+func (p *polls) add(from process.ID, m Held) []poll {
+	if m.ID.Incarnation != p.request.ID.Incarnation || m.ID.Number > p.request.ID.Number {
+		return nil
 	}
-	p.answers = slices.Insert(p.answers, i, answer{from, m.Instances})
-	return true
+	end := len(p.open)
+	for end > 0 && p.open[end-1].number > m.ID.Number {
+		end--
+	}
+	first := end
+	for ; first > 0; first-- {
+		s := &p.open[first-1]
+		i, answered := s.find(from)
+		if answered {
+			break
+		}
+		if s.answers == nil {
+			s.answers = make([]answer, 0, len(p.config.Members(p.request.From)))
+		}
+		s.answers = slices.Insert(s.answers, i, answer{from, m.Instances})
+	}
+	return p.open[first:end]
 }
 
 // undecided is the lowest instance that is vacant at a read quorum, or unknown. That instance follows one
 // that some answer has.
-func (p *poll) undecided() register.Instance {
+func (p *polls) undecided(s poll) register.Instance {
 	lowest := unknown
 	try := func(l register.Instance) {
-		if l < lowest && p.vacant(l) {
+		if l < lowest && p.vacant(s, l) {
 			lowest = l
 		}
 	}
-	for _, a := range p.answers {
+	for _, a := range s.answers {
 		try(a.held.Gap)
 		for _, l := range a.held.Beyond {
 			try(l + 1)
@@ -65,9 +116,9 @@ func (p *poll) undecided() register.Instance {
 	return lowest
 }
 
-func (p *poll) vacant(l register.Instance) bool {
+func (p *polls) vacant(s poll, l register.Instance) bool {
 	lacking := p.lacking.Value[:0]
-	for _, a := range p.answers {
+	for _, a := range s.answers {
 		if !a.held.Has(l) {
 			lacking = append(lacking, a.from)
 		}

@@ -1,6 +1,7 @@
 package survey
 
 import (
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -36,13 +37,14 @@ type Reads struct {
 
 	queue   []read // In the order of the calls, and so in ascending order of next.
 	memory  process.Derived[[]read]
-	covered int // So many reads of queue were called before the last survey or no-op began.
-	poll    poll
-	busy    bool // BEGIN or a no-op is in flight, or a survey that no quorum has answered.
-	asking  bool // It is such a survey.
-	ticking bool // The timer runs.
+	polls   polls
+	pause   pause
+	busy    bool // BEGIN or a no-op is in flight.
+	asking  bool // No quorum has answered the last survey.
+	ticking bool // The timer of tick runs.
 
-	issue func() // Publishes a pass. Nil without Publish.
+	gatherers []func() // See Gather.
+	issue     func()   // Publishes a pass. Nil without Publish.
 }
 
 type read struct {
@@ -60,6 +62,10 @@ func (r *Reads) Read(done func(next register.Instance)) {
 	r.schedule()
 	r.arm()
 }
+
+// Gather is for a caller that keeps reads back until its last Read has returned, so that they share one.
+// If the next survey waits no longer for that return, it calls begin, which may call Read in time for it.
+func (r *Reads) Gather(begin func()) { r.gatherers = append(r.gatherers, begin) }
 
 // Immediate is the result of a Read that need not wait: this process holds the lease, and has delivered all
 // instances below next. It sends nothing and sets no timer. Its result counts only for reads that were called
@@ -81,7 +87,7 @@ func (r *Reads) Method() Method {
 func (r *Reads) Receive(from process.ID, m Message) bool {
 	switch m := m.(type) {
 	case Begin:
-		if from == r.net.Self() && r.busy && !r.asking {
+		if from == r.net.Self() && r.busy {
 			r.begin()
 		}
 	case Survey:
@@ -98,7 +104,7 @@ func (r *Reads) Receive(from process.ID, m Message) bool {
 func (r *Reads) Restarted(process.ID) {
 	if r.asking {
 		r.ask()
-		r.count()
+		r.count(r.polls.open)
 	}
 }
 
@@ -111,33 +117,68 @@ func (r *Reads) reconfigured() {
 	for i := range r.queue {
 		r.queue[i].next = unknown
 	}
-	if r.covered = 0; r.asking {
-		r.busy, r.asking = false, false
-	}
-	r.schedule()
+	r.polls.open = nil
+	r.resume()
 }
 
-// schedule sends BEGIN if reads wait for it. They cannot join a survey in flight: its answers may be older
-// than their calls.
+// schedule sends BEGIN if reads wait for it. They cannot join an open survey: its answers may be older than
+// their calls.
 func (r *Reads) schedule() {
-	if !r.busy && r.covered < len(r.queue) {
+	if !r.busy && !r.pause.lasts && r.polls.covered() < len(r.queue) {
 		r.busy = true
 		r.net.Send(r.net.Self(), Begin{})
 	}
 }
 
+// resume ends the pause, because no survey is open.
+func (r *Reads) resume() {
+	r.asking = false
+	r.pause.end()
+	r.schedule()
+}
+
+// overdue ends the pause, although surveys are open.
+func (r *Reads) overdue() {
+	r.pause.end()
+	for _, begin := range r.gatherers {
+		begin()
+	}
+	r.schedule()
+}
+
 // begin finds an instance for all reads that wait. It looks at the lease after their calls (trap A5).
 func (r *Reads) begin() {
-	l, holds := r.leased()
-	if !holds {
-		r.inquire()
+	r.busy = false
+	if r.pause.lasts || r.polls.covered() == len(r.queue) {
 		return
 	}
-	r.reissue()
-	r.cover()
-	r.busy = false
-	r.bound(l, r.broadcast.Next())
+	l, holds := r.leased()
+	if holds {
+		r.reissue()
+		r.polls.begin(r.broadcast.Next(), len(r.queue))
+		r.asking = false
+		r.bound(l, r.broadcast.Next())
+	} else {
+		r.inquire(len(r.queue))
+	}
+	if len(r.polls.open) == 0 {
+		return
+	}
+	r.pause.begin(r.polls.last())
+	if holds || r.overlaps() {
+		r.pause.limit(r.polls.open, r.overdue)
+	}
 }
+
+// overlaps reports whether another survey may begin beside the last one. There is room for one no-op only,
+// and a survey of shared disks, which asks no other process, would end the one before it.
+func (r *Reads) overlaps() bool {
+	other := func(p process.ID) bool { return p != r.net.Self() }
+	return r.asking && slices.ContainsFunc(r.members(), other)
+}
+
+// members are those that the last survey asks.
+func (r *Reads) members() []process.ID { return r.polls.config.Members(r.polls.request.From) }
 
 func (r *Reads) leased() (l register.Instance, holds bool) {
 	if r.parts.Lease == nil {
@@ -146,26 +187,20 @@ func (r *Reads) leased() (l register.Instance, holds bool) {
 	return r.parts.Lease.Undecided()
 }
 
-// cover makes the next result count for all reads that wait, and ends the last survey.
-func (r *Reads) cover() {
-	r.covered = len(r.queue)
-	r.poll.begin(r.broadcast.Next())
-}
-
-// inquire begins a survey, or broadcasts a no-op. The next tick repeats a no-op that has failed.
-func (r *Reads) inquire() {
+// inquire begins a survey, or broadcasts a no-op, for the first reads of the queue. The next tick repeats a
+// no-op that has failed.
+func (r *Reads) inquire(reads int) {
 	if r.ignorant() {
-		r.busy = false // The next tick tries again.
-		return
+		return // The next tick tries again.
 	}
-	r.cover()
-	if r.method == ByOrder || r.unanswerable() {
+	r.polls.begin(r.broadcast.Next(), reads)
+	r.asking = r.method == BySurvey && !r.unanswerable()
+	if !r.asking {
 		r.busy = r.broadcastNoOp().Status == tob.Pending
 		return
 	}
-	r.busy, r.asking = true, true
 	r.ask()
-	m := r.poll.request
+	m := r.polls.request
 	r.parts.Surveyor.Survey(m.From, func(held register.Held) { r.onHeld(r.net.Self(), Held{m.ID, held}) })
 }
 
@@ -176,11 +211,11 @@ func (r *Reads) broadcastNoOp() tob.Outcome {
 	return r.broadcast.Broadcast(nil, r.onOutcome)
 }
 
-// ask sends SURVEY to the other members that have not answered.
+// ask sends the last SURVEY to the other members that have not answered it.
 func (r *Reads) ask() {
-	var m Message = r.poll.request // Made once, not for each process.
-	for _, p := range r.poll.config.Members(r.poll.request.From) {
-		if _, answered := r.poll.find(p); !answered && p != r.net.Self() {
+	var m Message = r.polls.request // Made once, not for each process.
+	for _, p := range r.members() {
+		if _, answered := r.polls.last().find(p); !answered && p != r.net.Self() {
 			r.net.Send(p, m)
 		}
 	}
@@ -188,20 +223,19 @@ func (r *Reads) ask() {
 
 // onHeld also takes the answers after the first quorum. They may prove a lower instance undecided.
 func (r *Reads) onHeld(from process.ID, m Held) {
-	if r.method == BySurvey && (r.asking || r.covered > 0) && r.poll.add(from, m) {
-		r.count()
+	if r.method == BySurvey {
+		r.count(r.polls.add(from, m))
 	}
 }
 
-func (r *Reads) count() {
-	l := r.poll.undecided()
-	if l == unknown {
-		return
+func (r *Reads) count(surveys []poll) {
+	for _, s := range surveys {
+		if l := r.polls.undecided(s); l != unknown {
+			r.asking = r.asking && s.number != r.polls.request.ID.Number
+			r.lower(s.end-r.polls.returned, l)
+		}
 	}
-	if r.asking {
-		r.busy, r.asking = false, false
-	}
-	r.bound(l, r.broadcast.Next())
+	r.release(r.broadcast.Next())
 }
 
 func (r *Reads) onOutcome(o tob.Outcome) {
@@ -211,23 +245,30 @@ func (r *Reads) onOutcome(o tob.Outcome) {
 	}
 }
 
-// bound gives the covered reads an instance that was undecided after their calls. The next survey does not
-// wait for their return.
+// bound gives all reads that have begun an instance that was undecided after their calls.
 func (r *Reads) bound(l, delivered register.Instance) {
-	for i := r.covered - 1; i >= 0 && r.queue[i].next > l; i-- {
-		r.queue[i].next = l
-	}
+	r.lower(r.polls.covered(), l)
 	r.release(delivered)
 	r.schedule()
 }
 
+// lower lets the first reads of the queue wait for no instance from l on.
+func (r *Reads) lower(reads int, l register.Instance) {
+	for i := reads - 1; i >= 0 && r.queue[i].next > l; i-- {
+		r.queue[i].next = l
+	}
+}
+
 // release ends the reads that need only instances below next.
 func (r *Reads) release(next register.Instance) {
-	for r.covered > 0 && r.queue[0].next <= next {
+	for len(r.polls.open) > 0 && r.queue[0].next <= next {
 		first := r.queue[0]
 		r.queue[0] = read{}
 		r.queue = r.queue[1:]
-		r.covered--
+		r.polls.drop()
+		if len(r.polls.open) == 0 {
+			r.resume()
+		}
 		first.done(first.next)
 	}
 }
@@ -244,13 +285,12 @@ func (r *Reads) arm() {
 func (r *Reads) tick() {
 	r.ticking = false
 	switch {
-	case r.asking && r.unanswerable(): // The survey has begun before that was known.
-		r.asking = false
-		r.inquire()
-	case r.asking:
+	case r.busy:
+	case r.asking && !r.unanswerable(): // The survey may have begun before that was known.
 		r.ask()
-	case !r.busy && len(r.queue) > 0:
-		r.inquire()
+	case len(r.polls.open) > 0:
+		r.inquire(r.polls.covered()) // Later reads keep to the pause, which bounds the open surveys.
 	}
+	r.schedule()
 	r.arm()
 }

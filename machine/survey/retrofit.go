@@ -59,7 +59,7 @@ func (r *Reads) unanswerable() bool {
 	if !r.retrofitted || r.Lacks == nil {
 		return false
 	}
-	return slices.ContainsFunc(r.poll.config.Members(r.poll.request.From), r.Lacks)
+	return slices.ContainsFunc(r.members(), r.Lacks)
 }
 
 // broadcastSkipped broadcasts a no-op that no reader of the deliveries sees. Every instance skips a message

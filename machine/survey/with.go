@@ -19,7 +19,8 @@ func With(v seasons.Variant) seasons.Variant {
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			r := Of(h)
 			r.net, r.clock, r.patience = net, h.Clock, h.Options.Omega.Interval
-			r.poll.request.ID.Incarnation = h.Incarnation
+			r.pause.clock = h.Clock
+			r.polls.request.ID.Incarnation = h.Incarnation
 			return r
 		},
 	})
@@ -27,7 +28,7 @@ func With(v seasons.Variant) seasons.Variant {
 		r, offered := Of(h), seasons.Meet[seasons.Reading](h)
 		r.method, r.parts = ByOrder, &seasons.Reading{}
 		if sound && offered.Surveyor != nil {
-			r.parts, r.poll.config = offered, offered.Surveyor.Surveyed()
+			r.parts, r.polls.config = offered, offered.Surveyor.Surveyed()
 			offered.ProposerFirst = offered.ProposerFirst || first
 			if h.Roles.Keeps(h.Net.Self()) {
 				r.method = BySurvey

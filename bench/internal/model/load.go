@@ -247,21 +247,19 @@ func (s *sender) reject(o tob.Outcome) {
 		"%v answers that a message is %v: expected that it delivers all messages", s.machine.id, o.Status))
 }
 
-// read begins one read for all that wait, unless one is in flight. So does node.Node.AwaitLatest.
+// read begins one read for all that have come. It decides itself when its survey begins.
 func (s *sender) read() {
 	m, q := s.machine, &s.reads
-	if q.begun > q.done || q.begun == len(q.all) {
+	if q.begun == len(q.all) {
 		return
 	}
 	if !m.keepsHistory() {
 		m.cluster.fail(fmt.Errorf("a read at %v, which keeps no history: expected a load at learners", m.id))
 		return
 	}
-	q.begun = len(q.all)
-	m.reads.Read(func(register.Instance) {
-		q.done = q.begun
-		s.read()
-	})
+	reads := len(q.all) - q.begun
+	q.begun += reads
+	m.reads.Read(func(register.Instance) { q.done += reads })
 }
 
 // tell passes on the answers of an iteration that has ended. A client that is away gets them later, and its
