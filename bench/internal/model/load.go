@@ -274,6 +274,10 @@ func (s *sender) tell() {
 	answers := len(writes) + len(reads)
 	c.effort += uint64(answers / messagesInEffort)
 	c.answered = c.Now()
+	// Reads without a packet would turn a closed loop in no time.
+	if m := s.machine; m.costless && s.Next == nil && len(reads) > 0 {
+		m.charge(m.costs.Wake + time.Duration(len(reads))*m.costs.Broadcast)
+	}
 	s.after(s.away, func() {
 		report(writes, c.Now(), s.Answered)
 		report(reads, c.Now(), s.Read)

@@ -34,6 +34,7 @@ type machine struct {
 	mail     []func()
 	running  bool          // An iteration runs or is about to.
 	spent    time.Duration // What the iteration has cost so far.
+	costless bool          // The handlers of the last iteration have cost nothing.
 	received int           // Packets in the iteration.
 	own      []retransmit.Packet
 	loads    []*sender
@@ -178,7 +179,7 @@ func (m *machine) work(takes time.Duration, then func()) {
 
 // iterate runs an iteration of the event loop.
 func (m *machine) iterate() {
-	mail := m.mail
+	mail, before := m.mail, m.spent
 	m.mail, m.received = nil, 0
 	if m.cluster.config.Plain != nil {
 		mail, m.mail = mail[:1], mail[1:]
@@ -190,6 +191,7 @@ func (m *machine) iterate() {
 	for m.store.write() {
 		m.launch()
 	}
+	m.costless = m.spent == before
 	m.work(max(m.spent, time.Nanosecond), m.end) // Time passes even if all is free.
 	m.spent = 0
 }

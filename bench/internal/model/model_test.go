@@ -134,3 +134,22 @@ func TestTheQuorumGetsItsCopyFirst(t *testing.T) {
 		assert.InDelta(t, near+oneCopy, last, float64(oneCopy/3), "round trips %v", trips)
 	}
 }
+
+// A read under a lease sends nothing, and neither does one in a cluster of one.
+func TestReadsWithoutPacketsTakeTime(t *testing.T) {
+	for variant, processes := range map[string]int{"fall+lease+spring": 3, "fall+spring": 1} {
+		config := configOf(t, variant)
+		config.Reads, config.Processes = true, processes
+		c, err := Start(t.Context(), config, 100*time.Millisecond)
+		require.NoError(t, err)
+		require.NoError(t, c.Pass(t.Context(), 100*time.Millisecond))
+		const reads = 1000
+		answered, began := 0, c.Now()
+		c.Offer(1, Load{
+			Room: 1, Read: func(_ time.Duration, n int) { answered += n },
+			Make: func() (Request, error) { return Request{Read: true}, nil },
+		})
+		require.NoError(t, c.Run(t.Context(), func() bool { return answered >= reads }))
+		assert.InEpsilon(t, config.Costs.Wake, (c.Now()-began)/reads, 0.2, variant)
+	}
+}
