@@ -178,7 +178,7 @@ func (l *load) due(now time.Duration) []*Message {
 // fill makes a message the next one of the source. Its latency counts from a time.
 func (l *load) fill(m *Message, from time.Duration) {
 	taken, err := l.source.take(m.Payload)
-	m.from, m.read = from, taken.Read
+	m.from, m.read, m.key = from, taken.Read, taken.Key
 	if err == nil && (l.unstable == nil || m.read) {
 		return
 	}
@@ -220,7 +220,7 @@ func (l *load) beginRead(m *Message) bool {
 		return false
 	}
 	at := l.member.(*paxonMember)
-	go func() { m.Finish(at.node.AwaitLatest(at.running)) }()
+	go func() { m.Finish(at.node.AwaitKey(at.running, m.key)) }()
 	return true
 }
 

@@ -18,14 +18,15 @@ type Mix struct {
 	Keys int `json:"keys,omitempty"`
 	// Distribution is "uniform" or "zipfian". "" is uniform.
 	Distribution string `json:"distribution,omitempty"`
-	// Conflicts is the share of the writes that go to the one key "hot" instead.
+	// Conflicts is the share of the messages that go to the one key "hot" instead.
 	Conflicts float64 `json:"conflictsPercent"`
 	// Homed gives each key a home: Setting.At divides the Keys among its places, by their shares and in their
 	// order. Locality is the share of the messages that come from the home of their key. The others come from
 	// the other places. Without Homed, the place of a message has nothing to do with its key.
 	Homed    bool    `json:"homed,omitempty"`
 	Locality float64 `json:"localityPercent"`
-	// Reads is the share of linearizable reads, as by node.Node.AwaitLatest. A read has no key.
+	// Reads is the share of linearizable reads, as by node.Node.AwaitKey. They choose their keys as writes
+	// do, but with 0 Keys they read one that is never written.
 	Reads float64 `json:"readsPercent"`
 }
 

@@ -59,6 +59,7 @@ func (s *source) take(payload []byte) (taken model.Request, err error) {
 	switch {
 	case taken.Skip:
 	case taken.Read:
+		taken.Key = s.keyName()
 		s.reads++
 	default:
 		taken.Payload, err = payload, s.write(payload)
@@ -152,6 +153,8 @@ func (s *source) keyName() string {
 		return "hot"
 	case s.setting.Mix.Keys > 0:
 		return strconv.FormatUint(s.key, 10)
+	case s.next.Read:
+		return "cold"
 	}
 	return fmt.Sprintf("%v.%d", s.self, s.writes)
 }

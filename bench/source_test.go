@@ -2,7 +2,9 @@ package bench
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -23,6 +25,7 @@ type drawn struct {
 	at   process.ID
 	due  time.Duration
 	key  string // Empty for a read.
+	read string // The key of a read.
 	text string
 }
 
@@ -42,7 +45,7 @@ func drawAll(t *testing.T, at At, mix Mix, payload Payload) (all []drawn) {
 			if taken.Skip {
 				continue
 			}
-			m := drawn{at: p, due: due, text: string(taken.Payload)}
+			m := drawn{at: p, due: due, read: taken.Key, text: string(taken.Payload)}
 			if s.keyed() && !taken.Read {
 				m.key = strings.Fields(m.text)[1]
 			}
@@ -91,6 +94,18 @@ func TestConflictsAndReadsHaveTheirShares(t *testing.T) {
 	assert.InEpsilon(t, 0.2*11_000, uses[""], 0.05, "reads")
 	assert.InEpsilon(t, 0.25*0.8*11_000, uses["hot"], 0.05)
 	assert.Len(t, uses, 2+len(all)-uses[""]-uses["hot"], "each other write has a key of its own")
+}
+
+func TestReadsHaveKeys(t *testing.T) {
+	for mix, want := range map[Mix][]string{
+		{Reads: 100, Keys: 2}: {"0", "1"}, {Reads: 100, Conflicts: 50}: {"cold", "hot"},
+	} {
+		keys := map[string]bool{}
+		for _, m := range drawAll(t, AtAll, mix, nil) {
+			keys[m.read] = true
+		}
+		assert.Equal(t, want, slices.Sorted(maps.Keys(keys)))
+	}
 }
 
 func TestKeysFollowTheirDistribution(t *testing.T) {

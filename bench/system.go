@@ -99,6 +99,7 @@ type Message struct {
 	finish func(messages []*Message, err error) // The same for all messages of a load.
 	from   time.Duration                        // Where its latency counts from.
 	read   bool                                 // It is a read, which no System gets.
+	key    string                               // That of a read.
 	back   chan error                           // Wakes its blocking caller.
 	alone  [1]*Message                          // Itself.
 	number uint32                               // What a client calls it,

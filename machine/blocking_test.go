@@ -40,6 +40,7 @@ func callsOfNode(n *node.Node, client tob.Client) map[string]call {
 	return map[string]call{
 		"Broadcast": sending(n.Broadcast), "NewClient": plain(n.NewClient), "Status": plain(n.Status),
 		"AwaitLatest":   func(ctx context.Context, _ []byte) error { return n.AwaitLatest(ctx) },
+		"AwaitKey":      func(ctx context.Context, _ []byte) error { return n.AwaitKey(ctx, "a") },
 		"Configuration": plain(n.Configuration), "Truncate": with(n.Truncate, 1),
 		"Edit":    with(n.Edit, node.Edit{Leader: 1}),
 		"Healthy": func(ctx context.Context, _ []byte) error { return n.Healthy(ctx) },

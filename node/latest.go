@@ -2,9 +2,11 @@ package node
 
 import (
 	"context"
+	"math"
 
 	"paxon/internal/readers"
 	"paxon/machine/survey"
+	"paxon/node/internal/host"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -23,29 +25,70 @@ const featureSurveys = "surveys"
 //
 // The error is ctx's, a *NotLearnerError, ErrClosed or the failure of the process.
 func (n *Node) AwaitLatest(ctx context.Context) error {
-	if err := n.checkLearner(); err != nil {
-		return err
-	}
-	if ctx.Err() != nil {
-		return n.host.Cause(ctx)
-	}
-	if err := n.AwaitFounding(ctx); err != nil {
+	if err := n.admitRead(ctx); err != nil {
 		return err
 	}
 	round, _ := n.latest.queue.Join()
 	defer n.latest.queue.Leave(round)
 	select { // The round is also done when the process stops.
 	case <-round.Done:
+		return n.awaitBelow(ctx, round.Next())
 	case <-ctx.Done():
 		return n.host.Cause(ctx)
 	}
-	if n.hasBelow(round.Next()) {
-		return nil
-	}
-	return n.host.Until(ctx, &n.grown, func() bool { return n.hasBelow(round.Next()) })
 }
 
-// hasBelow reports whether the history has come as far as an instance.
+// AwaitKey is AwaitLatest for the messages that may write one key, as survey.Writes judges their payloads.
+// While the process holds a seasons.KeyedLease, it waits for no other message. Otherwise it is AwaitLatest.
+func (n *Node) AwaitKey(ctx context.Context, key string) error {
+	if !n.latest.keyed {
+		return n.AwaitLatest(ctx)
+	}
+	if err := n.admitRead(ctx); err != nil {
+		return err
+	}
+	next, err := host.Ask(ctx, n.host, func() register.Instance {
+		if l, known := n.latest.reads.ForKey(key); known {
+			return l
+		}
+		return math.MaxUint64
+	})
+	if err != nil || n.hasBelow(next) {
+		return err
+	}
+	round, _ := n.latest.queue.Join() // The instances below next may stay undecided.
+	defer n.latest.queue.Leave(round)
+	for grown := n.grown.Watch(); !n.hasBelow(next); grown = n.grown.Watch() {
+		select {
+		case <-grown:
+		case <-round.Done:
+			return n.awaitBelow(ctx, min(next, round.Next()))
+		case <-ctx.Done():
+			return n.host.Cause(ctx)
+		}
+	}
+	return nil
+}
+
+// admitRead returns once the process can read, or says why it cannot.
+func (n *Node) admitRead(ctx context.Context) error {
+	if err := n.checkLearner(); err != nil {
+		return err
+	}
+	if ctx.Err() != nil {
+		return n.host.Cause(ctx)
+	}
+	return n.AwaitFounding(ctx)
+}
+
+// awaitBelow waits until the history has come as far as an instance.
+func (n *Node) awaitBelow(ctx context.Context, l register.Instance) error {
+	if n.hasBelow(l) { // The usual case takes no lock.
+		return nil
+	}
+	return n.host.Until(ctx, &n.grown, func() bool { return n.hasBelow(l) })
+}
+
 func (n *Node) hasBelow(l register.Instance) bool {
 	_, next := n.host.Storage.History.Bounds()
 	return l <= max(next, 1)
@@ -55,13 +98,14 @@ func (n *Node) hasBelow(l register.Instance) bool {
 type latest struct {
 	reads *survey.Reads // It belongs to the event loop.
 	queue *readers.Queue
+	keyed bool
 }
 
-// followReads takes the reads of the parts that are being built.
+// followReads takes the reads of the parts once they are built.
 func (n *Node) followReads(reads *survey.Reads) {
 	reads.Lacks = n.lacksSurveys
 	end := func(r *readers.Round) { r.End() }
-	n.latest = latest{reads, readers.NewQueue(n.host.Stopped, reads, n.inbox.Post, end)}
+	n.latest = latest{reads, readers.NewQueue(n.host.Stopped, reads, n.inbox.Post, end), reads.Keyed()}
 }
 
 // lacksSurveys reports whether the last greeting of a process has shown that it answers no surveys.

@@ -151,3 +151,50 @@ func TestAwaitLatestAtANewcomer(t *testing.T) {
 		require.NoError(t, <-added)
 	})
 }
+
+// namingLease names an instance for some keys, and never holds for a read without a key.
+type namingLease map[string]register.Instance
+
+func (namingLease) Undecided() (register.Instance, bool) { return 0, false }
+
+func (n namingLease) UndecidedFor(key string) (l register.Instance, holds bool) {
+	l, holds = n[key]
+	return l, holds
+}
+
+func TestAwaitKeyWaitsForWhatItsLeaseNames(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		v := seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
+			broadcast := v.Broadcast
+			v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+				seasons.Meet[seasons.Reading](h).Lease = namingLease{"quiet": 1, "written": 2, "lost": 99}
+				return broadcast(h, parts)
+			}
+			return v
+		})(seasons.Paxos())
+		c := nodetest.New(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Variant, c.Composition = "", &v
+		}})
+		awaitKey := func(key string) error {
+			ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+			defer cancel()
+			return c.Node(3).AwaitKey(ctx, key)
+		}
+		c.AwaitLeader()
+		c.Isolate(3)
+		c.Broadcast(1, []byte("write written"))
+		require.NoError(t, awaitKey("quiet"))
+		for _, key := range []string{"written", "lost", "unknown"} {
+			require.ErrorIs(t, awaitKey(key), context.DeadlineExceeded, key)
+		}
+		c.Heal()
+		for _, key := range []string{"written", "lost", "unknown"} {
+			require.NoError(t, awaitKey(key), key)
+			_, next := c.Node(3).Bounds()
+			require.EqualValues(t, 2, next, key)
+		}
+		n := c.Node(3)
+		c.Stop(3)
+		require.ErrorIs(t, n.AwaitKey(t.Context(), "quiet"), node.ErrClosed)
+	})
+}

@@ -38,6 +38,16 @@ type Lease interface {
 	Undecided() (l register.Instance, holds bool)
 }
 
+// KeyedLease is a Lease that lets a read of one key pass the writes of other keys. A wrapper that hides it
+// costs only speed.
+type KeyedLease interface {
+	Lease
+	// UndecidedFor returns an instance from which on no process had delivered a write of the key when the
+	// call began. It fails unless this process holds the lease. Package machine/survey says by Writes which
+	// payloads write a key.
+	UndecidedFor(key string) (l register.Instance, holds bool)
+}
+
 // Lender is a Lease that readers may use outside the event loop. A wrapper that hides it costs only speed.
 type Lender interface {
 	Lease

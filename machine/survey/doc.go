@@ -3,12 +3,13 @@
 //
 //	Implements   Reads, as a seasons.OwnPart that With or Retrofit adds to a variant
 //	Uses         register.Surveyor, seasons.Lease, process.Clock; tob.Broadcast where no survey is sound
-//	Requests     Read(), Immediate(), Method()
+//	Requests     Read(), ForKey(key), Immediate(), Method()
 //	Indications  done of each read
 //
 // Properties:
 //
-//	SM3 Latest   a read returns an instance above all that any process had delivered before the call
+//	SM3 Latest   a read returns an instance above all that any process had delivered before the call;
+//	             for a read of one key, above all such instances that write the key
 //
 // A read at a correct process returns, under the assumptions of the variant. It needs no broadcast by users
 // for that, and no pause between broadcasts.

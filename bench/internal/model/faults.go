@@ -69,6 +69,10 @@ func (s *sender) moveTo(m *machine) {
 	}
 	s.connect(m)
 	s.writes, s.reads = queue{all: s.writes.all}, queue{all: s.reads.all}
+	for _, r := range s.keyed {
+		s.reads.all = append(s.reads.all, r.pending)
+	}
+	s.keyed = nil
 	s.posted = true
 	m.After(s.away, s.submit)
 }

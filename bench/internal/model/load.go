@@ -3,10 +3,10 @@ package model
 import (
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"paxon/process"
-	"paxon/register"
 	"paxon/tob"
 )
 
@@ -45,6 +45,7 @@ type Load struct {
 type Request struct {
 	Payload []byte // Nil for Load.Size bytes of 0.
 	Read    bool   // It is a linearizable read, and no write.
+	Key     string // That of a read.
 	Skip    bool   // It is nothing, and gets no answer.
 }
 
@@ -64,6 +65,7 @@ type sender struct {
 	own      tob.Broadcast // With OwnClient: the last message.
 
 	writes, reads queue
+	keyed         []*keyedRead
 }
 
 // queue has the requests that have no answer yet. They are answered in their order.
@@ -149,11 +151,12 @@ func (s *sender) take() {
 		if r.Skip {
 			continue
 		}
-		to := &s.writes
-		if r.Read {
-			to = &s.reads
+		switch taken := (pending{due, r.Payload}); {
+		case !r.Read:
+			s.writes.all = append(s.writes.all, taken)
+		case !s.readKey(taken, r.Key):
+			s.reads.all = append(s.reads.all, taken)
 		}
-		to.all = append(to.all, pending{due, r.Payload})
 		s.inFlight++
 		c.inFlight++
 	}
@@ -247,30 +250,16 @@ func (s *sender) reject(o tob.Outcome) {
 		"%v answers that a message is %v: expected that it delivers all messages", s.machine.id, o.Status))
 }
 
-// read begins one read for all that have come. It decides itself when its survey begins.
-func (s *sender) read() {
-	m, q := s.machine, &s.reads
-	if q.begun == len(q.all) {
-		return
-	}
-	if !m.keepsHistory() {
-		m.cluster.fail(fmt.Errorf("a read at %v, which keeps no history: expected a load at learners", m.id))
-		return
-	}
-	reads := len(q.all) - q.begun
-	q.begun += reads
-	m.reads.Read(func(register.Instance) { q.done += reads })
-}
-
 // tell passes on the answers of an iteration that has ended. A client that is away gets them later, and its
 // next messages need as long again.
 func (s *sender) tell() {
 	const messagesInEffort = 16
-	if s.writes.done+s.reads.done == 0 {
+	keyed := s.popKeyed()
+	if s.writes.done+s.reads.done+len(keyed) == 0 {
 		return
 	}
 	c := s.machine.cluster
-	writes, reads := s.writes.pop(), s.reads.pop()
+	writes, reads := s.writes.pop(), slices.Concat(keyed, s.reads.pop())
 	answers := len(writes) + len(reads)
 	c.effort += uint64(answers / messagesInEffort)
 	c.answered = c.Now()
