@@ -2,6 +2,7 @@ package surveytest
 
 import (
 	"fmt"
+	"time"
 
 	"paxon/conformance"
 	"paxon/internal/logtail"
@@ -21,13 +22,7 @@ func Check(v seasons.Variant, a conformance.Assumptions) error {
 	report := layers.NewReport(a)
 	logtail.FollowVariant(report, &v)
 	if report.Begin(conformance.Script) && a.Processes >= 3 {
-		for _, script := range scripts() {
-			if report.Over() || script.restarts && !v.Recovers {
-				continue
-			}
-			run := func() *sim.Violation { return script.run(v, a.Processes) }
-			report.Add(failure(run, conformance.Script, script.name))
-		}
+		playScripts(report, v, a.Processes)
 	}
 	report.Storm("Hygiene", func(seed uint64, trace *sim.Trace) *conformance.Failure {
 		run := func() *sim.Violation {
@@ -37,6 +32,34 @@ func Check(v seasons.Variant, a conformance.Assumptions) error {
 		return failure(run, conformance.Seeds, fmt.Sprintf("seed %d", seed))
 	})
 	return report.Err()
+}
+
+// playScripts plays those of leases at each process if the variant has a lease, and otherwise at the leader.
+func playScripts(report *conformance.Report, v seasons.Variant, processes int) {
+	var term time.Duration
+	report.Add(failure(func() *sim.Violation {
+		term = termOf(v, processes)
+		return nil
+	}, conformance.Script, "the length of a lease"))
+	play := func(of script, turn int) {
+		if report.Over() || of.restarts && !v.Recovers {
+			return
+		}
+		name := of.name
+		if turn > 0 {
+			name += fmt.Sprintf(", at follower %d", turn)
+		}
+		run := func() *sim.Violation { return of.run(v, processes, turn, term) }
+		report.Add(failure(run, conformance.Script, name))
+	}
+	for _, script := range surveyScripts() {
+		play(script, 0)
+	}
+	for _, script := range leaseScripts() {
+		for turn := 0; turn == 0 || turn < processes && term > 0; turn++ {
+			play(script, turn)
+		}
+	}
 }
 
 // failure is the violation or the panic of a run, nil if there is none.

@@ -22,10 +22,15 @@ type Cluster struct {
 
 	monitor *sim.Monitor
 	members map[process.ID]*member
+	writes  int
+	variant seasons.Variant
 }
 
 func newCluster(w *sim.World, v seasons.Variant, o seasons.Options) *Cluster {
-	c := &Cluster{w, map[survey.Method]int{}, sim.NewMonitor(w), map[process.ID]*member{}}
+	c := &Cluster{
+		World: w, Called: map[survey.Method]int{},
+		monitor: sim.NewMonitor(w), members: map[process.ID]*member{}, variant: v,
+	}
 	watched := Watch(v)
 	w.Strict = true
 	w.Build = func(host *sim.Host) sim.Actor {
@@ -35,6 +40,7 @@ func newCluster(w *sim.World, v seasons.Variant, o seasons.Options) *Cluster {
 		h.Clock, h.Deliver = m, func(register.Instance, register.Value) {}
 		v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 			m.probe, m.reads = seasons.Meet[Probe](h), survey.Of(h)
+			m.reading = seasons.Meet[seasons.Reading](h)
 			m.election, parts.Leader = parts.Leader, m
 			h.Witness = stepsOnly(c.monitor.WatchFacts(m.self))
 			return watched.Broadcast(h, parts)
@@ -62,9 +68,27 @@ func (c *Cluster) Read(p process.ID) {
 	})
 }
 
-// Write broadcasts a message at a process, if it is up.
+// opaque is a payload that may write all keys.
+const opaque = "w"
+
+// Write broadcasts a message at a process, if it is up. With a seasons.KeyedLease, most write one key.
 func (c *Cluster) Write(p process.ID) {
-	c.Call(p, func() { c.TOB(p).Broadcast([]byte("w"), func(tob.Outcome) {}) })
+	const opaqueEvery = 7
+	c.writes++
+	if c.Host(p).Up() && c.Reads(p).Keyed() && c.writes%opaqueEvery != 0 {
+		c.broadcast(p, "write "+keys()[c.writes%len(keys())])
+		return
+	}
+	c.broadcast(p, opaque)
+}
+
+// broadcast broadcasts messages at a process in one iteration, so that they share a batch.
+func (c *Cluster) broadcast(p process.ID, payloads ...string) {
+	c.Call(p, func() {
+		for _, payload := range payloads {
+			c.TOB(p).Broadcast([]byte(payload), func(tob.Outcome) {})
+		}
+	})
 }
 
 // Reads is those of the last incarnation of a process.
@@ -96,21 +120,34 @@ func (c *Cluster) Elect(leader process.ID, at ...process.ID) {
 // Pass runs the events of some time.
 func (c *Cluster) Pass(d time.Duration) { c.Until(c.Now() + d) }
 
-// patience is the virtual time without faults in which reads must return.
+// patience is the virtual time without faults in which reads must return, besides the time of a lease.
 const patience = 5 * time.Second
 
 // finish runs until all reads have returned, and returns the first violation.
 func (c *Cluster) finish() *sim.Violation {
-	end := c.Now() + patience
+	p := c.drain(patience)
+	if p != 0 {
+		p = c.drain(termOf(c.variant, len(c.All())))
+	}
+	if p == 0 {
+		return c.monitor.Violation()
+	}
+	detail := fmt.Sprintf("%d reads at %v have not returned", c.Waiting(p), p)
+	return &sim.Violation{Property: Progress, Detail: detail, At: c.Now()}
+}
+
+// drain runs until all reads have returned, or until a violation. If that takes too long, it returns
+// a process whose reads wait.
+func (c *Cluster) drain(within time.Duration) process.ID {
+	end := c.Now() + within
 	for _, p := range c.All() {
 		for c.Waiting(p) > 0 && c.monitor.Violation() == nil {
 			if c.Now() > end || !c.Step() {
-				detail := fmt.Sprintf("%d reads at %v have not returned", c.Waiting(p), p)
-				return &sim.Violation{Property: Progress, Detail: detail, At: c.Now()}
+				return p
 			}
 		}
 	}
-	return c.monitor.Violation()
+	return 0
 }
 
 // member is one incarnation, with its clock and its election.
@@ -120,6 +157,7 @@ type member struct {
 	self     process.ID
 	probe    *Probe
 	reads    *survey.Reads
+	reading  *seasons.Reading
 	election leader.Leader
 	elected  process.ID // Overrules the election, unless it is 0.
 
