@@ -31,7 +31,7 @@ func copied(t *testing.T, folders map[string]string) string {
 		require.NoError(t, os.CopyFS(filepath.Join(dir, to), os.DirFS(filepath.Join(clone, from))))
 	}
 	// These programs have all commands, which take a minute to compile for another module.
-	for _, example := range []string{"coded", "epaxos", "quepaxa"} {
+	for _, example := range []string{"coded", "epaxos", "quepaxa", "roster"} {
 		require.NoError(t, os.RemoveAll(filepath.Join(dir, example, "paxon-"+example)))
 	}
 	require.NoError(t, filepath.WalkDir(dir, func(file string, _ fs.DirEntry, err error) error {
