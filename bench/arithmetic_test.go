@@ -18,7 +18,7 @@ func TestAStallAtTheEndIsMeasured(t *testing.T) {
 			f := newFakeMember()
 			l := loneLoad(f, 1, Setting{Size: 16, Outstanding: 2})
 			l.begin(0)
-			l.submit(l.room, time.Since(l.begun))
+			l.submit(t.Context(), l.room, time.Since(l.begun))
 			l.room = nil
 			f.answer(1)
 			l.begun = l.begun.Add(-time.Minute)

@@ -23,6 +23,10 @@ type SystemInfo struct {
 	Direct string `json:"direct,omitempty"`
 	// Faults says that its members are Survivors. Direct does not hold under faults.
 	Faults bool `json:"faults,omitempty"`
+	// Reads says that its members are Readers. They also take the messages of a Mix, which begin alike.
+	Reads bool `json:"reads,omitempty"`
+	// Anywhere says that a member which does not lead takes messages and reads too.
+	Anywhere bool `json:"anywhere,omitempty"`
 	// AnyNumber says that a cluster without faults may have another number of members than three.
 	AnyNumber bool `json:"anyNumber,omitempty"`
 	// OwnTimeouts says that its driver cannot set Setup.Suspicion.

@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -38,6 +39,7 @@ type load struct {
 
 	gate       *wait.Gate // That of a member which gathers callers, or nil.
 	callers    bool       // See Setting.
+	taking     sync.Mutex // Lets one caller at a time use the source.
 	submitting sync.Mutex // Lets one caller at a time use a Member that is no Caller.
 
 	// The following are run's.
@@ -112,12 +114,12 @@ func (l *load) run(ctx context.Context) error {
 		}
 		switch now := time.Since(l.begun); {
 		case l.pace == nil:
-			l.submit(l.room, now)
+			l.submit(ctx, l.room, now)
 			l.room = l.room[:0]
 		case now < l.pace.next:
 			Pause(min(l.pace.next-now, maxPause))
 		default:
-			l.submit(l.due(now), now)
+			l.submit(ctx, l.due(now), now)
 		}
 	}
 	flush(l.member)
@@ -192,7 +194,7 @@ func (l *load) fill(m *Message, from time.Duration) {
 
 // submit submits messages. Those of a closed loop all count as sent when the first one is, which is before
 // they are, never after.
-func (l *load) submit(batch []*Message, now time.Duration) {
+func (l *load) submit(ctx context.Context, batch []*Message, now time.Duration) {
 	if len(batch) == 0 {
 		return
 	}
@@ -206,22 +208,28 @@ func (l *load) submit(batch []*Message, now time.Duration) {
 	l.given += uint64(len(batch))
 	l.handed.Store(l.given)
 	if l.source.reads > 0 {
-		batch = slices.DeleteFunc(batch, l.beginRead)
+		batch = slices.DeleteFunc(batch, func(m *Message) bool { return l.beginRead(ctx, m) })
 	}
 	if len(batch) > 0 {
 		l.member.Submit(batch)
 	}
 }
 
-// beginRead reports whether a message is a read, and then begins it. Config.Check lets only a member of
-// Paxon have reads.
-func (l *load) beginRead(m *Message) bool {
-	if !m.read {
-		return false
+// beginRead reports whether a message is a read, and then begins it.
+func (l *load) beginRead(ctx context.Context, m *Message) bool {
+	if m.read {
+		go func() { m.Finish(l.read(ctx, m)) }()
 	}
-	at := l.member.(*paxonMember)
-	go func() { m.Finish(at.node.AwaitKey(at.running, m.key)) }()
-	return true
+	return m.read
+}
+
+// read carries out a read.
+func (l *load) read(ctx context.Context, m *Message) error {
+	reader, reads := l.member.(Reader)
+	if !reads {
+		return errors.New("that it is no bench.Reader")
+	}
+	return reader.Read(ctx, m.key)
 }
 
 // noteLateness records how late messages of an open loop are sent.

@@ -38,13 +38,19 @@ func (l *load) runCallers(ctx context.Context) error {
 func (l *load) call(ctx context.Context, one []*Message) bool {
 	m := one[0]
 	m.from = time.Since(l.begun)
+	if l.source.setting.Mix.Keyed && !l.take(m) {
+		return false
+	}
 	var err error
-	if c, ok := l.member.(Caller); ok {
+	switch c, calls := l.member.(Caller); {
+	case m.read:
+		err = l.read(ctx, m)
+	case calls:
 		if !l.next(m) {
 			return false
 		}
 		err = c.Call(ctx, m.Payload)
-	} else {
+	default:
 		if !l.submitAlone(one) {
 			return false
 		}
@@ -70,8 +76,24 @@ func (l *load) submitAlone(one []*Message) bool {
 	return true
 }
 
+// take makes a message the next one of a Mix, unless the load is over.
+func (l *load) take(m *Message) bool {
+	if l.over.Load() {
+		return false
+	}
+	l.taking.Lock()
+	defer l.taking.Unlock()
+	l.fill(m, m.from)
+	l.handed.Add(1)
+	return true
+}
+
 // next gives a message the next number, unless the load is over.
+// One of a Mix has its number already, and must be sent.
 func (l *load) next(m *Message) bool {
+	if l.source.setting.Mix.Keyed {
+		return true
+	}
 	if l.over.Load() {
 		return false
 	}

@@ -207,7 +207,7 @@ func TestLoadAllocatesNothing(t *testing.T) {
 	all := l.room
 	for _, n := range []int{1, 64} {
 		require.Zero(t, testing.AllocsPerRun(1000, func() {
-			l.submit(all[:n], time.Since(l.begun))
+			l.submit(t.Context(), all[:n], time.Since(l.begun))
 			l.free = l.free[:0]
 		}))
 	}

@@ -74,7 +74,6 @@ func (s Setting) checkMix() error {
 			return wrong([]string{"conflicts", "locality", "reads"}[i], share, "0 to 100 percent")
 		}
 	}
-	const none = "none of --conflicts, --locality, --reads, --keys and --distribution with it"
 	switch {
 	case !s.keyed():
 	case !slices.Contains([]string{"", keys.Uniform, keys.Zipfian}, m.Distribution):
@@ -85,12 +84,10 @@ func (s Setting) checkMix() error {
 		return wrong("locality", m.Locality, "--rate and at least 2 processes with it")
 	case s.Size < leastKeyedSize:
 		return wrong("size", s.Size, fmt.Sprintf("at least %d bytes for a load with keys", leastKeyedSize))
-	case s.System != "":
-		return wrong("peer", s.System, none)
-	case s.Callers:
-		return wrong("callers", s.Outstanding, none)
 	case s.Fault != "":
-		return wrong("kill", s.Fault, none+"; leader@50% takes them")
+		return wrong("kill", s.Fault,
+			"none of --conflicts, --locality, --reads, --keys and --distribution with it; "+
+				"leader@50% takes them")
 	}
 	return nil
 }

@@ -188,6 +188,9 @@ func (m *paxonMember) Call(ctx context.Context, payload []byte) error {
 	return err
 }
 
+// Read implements Reader.
+func (m *paxonMember) Read(ctx context.Context, key string) error { return m.node.AwaitKey(ctx, key) }
+
 // paxonBatch is messages that were submitted together. It is used again when all are finished.
 type paxonBatch struct {
 	messages []*Message

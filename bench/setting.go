@@ -160,7 +160,11 @@ func (s Setting) String() string {
 		return fmt.Sprintf("%s bandwidth=%d", s.String(), bits)
 	}
 	if s.System != "" {
-		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
+		load := s.Load() + s.Mix.words(" ")
+		if s.At != AtLeader && s.At != "" {
+			load += " at=" + string(s.At)
+		}
+		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, load)
 	}
 	return fmt.Sprintf("processes=%d variant=%s fsync=%s window=%d batch=%d at=%s size=%d %s%s",
 		s.Processes, s.who(), onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load()+s.Mix.words(" "),

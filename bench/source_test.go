@@ -172,7 +172,6 @@ func TestMistakesInALoad(t *testing.T) {
 		"keys 0: expected 1 or more":    func(_ *Config, s *Setting) { s.Mix.Homed = true },
 		"distribution latest: expected": func(_ *Config, s *Setting) { s.Mix.Distribution = "latest" },
 		"size 47: expected at least 48": func(_ *Config, s *Setting) { s.Mix.Keyed, s.Size = true, 47 },
-		"peer etcd: expected none of":   func(_ *Config, s *Setting) { s.Mix.Keys, s.System = 1, "etcd" },
 		"reads 1: expected --simulated": func(c *Config, s *Setting) { s.Mix.Reads, c.Client = 1, true },
 		"kill B: expected leader or":    func(c *Config, _ *Setting) { c.Kill = &Kill{Who: "B"} },
 		"a load that does not move": func(c *Config, s *Setting) {

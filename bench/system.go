@@ -71,6 +71,14 @@ type Caller interface {
 	Call(ctx context.Context, payload []byte) error
 }
 
+// Reader is a Member with a linearizable read, which the load uses for Mix.Reads. See SystemInfo.Reads.
+type Reader interface {
+	Member
+	// Read returns once this member has applied every write of the key that was finished before the call.
+	// Many goroutines call it at the same time.
+	Read(ctx context.Context, key string) error
+}
+
 // Flusher is a Member that gives some messages back only when more are submitted.
 type Flusher interface {
 	Member
@@ -98,7 +106,7 @@ type Message struct {
 
 	finish func(messages []*Message, err error) // The same for all messages of a load.
 	from   time.Duration                        // Where its latency counts from.
-	read   bool                                 // It is a read, which no System gets.
+	read   bool                                 // It is a read, which Submit never gets.
 	key    string                               // That of a read.
 	back   chan error                           // Wakes its blocking caller.
 	alone  [1]*Message                          // Itself.

@@ -196,7 +196,6 @@ func TestBenchMistakes(t *testing.T) {
 		{"--bandwidth 1Gbit --variant summer", 2, "none with summer, whose messages bypass the links"},
 		{"--bandwidth 1Gbit --table wan", 2, "--bandwidth"},
 		{"--bandwidth 1Gbit --figure 23a", 2, "--bandwidth"},
-		{"--peer etcd --at all", 2, "--peer and --at [all]: expected leader"},
 		{"--load-from tokyo", 2, "--load-from without --hosts or --rtt"},
 		{"--hosts " + missing, 2, "no such file or directory: expected a file of hosts that can be read"},
 		{"--rtt " + missing, 2, "no such file or directory"},

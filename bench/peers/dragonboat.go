@@ -51,10 +51,13 @@ func (dragonboatSystem) Settings(fsync bool) string {
 }
 
 // Open implements System.
-func (dragonboatSystem) Open(_ context.Context, s bench.Setup) (bench.Member, error) {
+func (dragonboatSystem) Open(ctx context.Context, s bench.Setup) (bench.Member, error) {
 	c, survivor := dragonboatHost(s), &dragonboatSurvivor{}
 	if s.Faults {
-		s = survivor.prepare(s, &c)
+		survivor.prepare(s, &c)
+	}
+	if s.Faults || s.RoundTrip > 0 || s.Bandwidth > 0 {
+		s = withNames(s, &c)
 	}
 	host, err := startDragonboat(s, c, dragonboatMachine{s.Applied})
 	if err != nil {
@@ -64,11 +67,28 @@ func (dragonboatSystem) Open(_ context.Context, s bench.Setup) (bench.Member, er
 		host: host, applied: s.Applied, collector: newCollector(s),
 		session: host.GetNoOPSession(dragonboatShard),
 	}
-	if !s.Faults {
+	if s.Faults {
+		survivor.dragonboatMember = m
+		return survivor, nil
+	}
+	if s.RoundTrip == 0 {
 		return m, nil
 	}
-	survivor.dragonboatMember = m
-	return survivor, nil
+	if err := m.awaitFirst(ctx, s.Member); err != nil {
+		return nil, errors.Join(err, m.Close())
+	}
+	return m, nil
+}
+
+// awaitFirst waits until the first member leads, as in the other systems, because its place matters.
+func (d *dragonboatMember) awaitFirst(ctx context.Context, self int) error {
+	return bench.Until(ctx, "the lead of the first member", func() (bool, error) {
+		leader, err := d.Leader()
+		if leader == self && self != 0 {
+			_ = d.host.RequestLeaderTransfer(dragonboatShard, 1) // It fails while the last one is queued.
+		}
+		return leader == 0, err
+	})
 }
 
 // openDragonboat starts a host with a replica of a machine. A replica beyond the first three joins as a
@@ -189,6 +209,11 @@ func (d *dragonboatMember) propose(m *bench.Message) {
 	}
 }
 
+// Read implements bench.Reader.
+func (d *dragonboatMember) Read(ctx context.Context, _ string) error {
+	return readDragonboat(timeout{ctx, dragonboatTimeout}, d.host, nil)
+}
+
 // dragonboatBusy is how long to wait before a proposal is made again.
 const dragonboatBusy = 100 * time.Microsecond
 
@@ -217,7 +242,7 @@ func (m dragonboatMachine) Update(entries []statemachine.Entry) ([]statemachine.
 }
 
 // Lookup implements statemachine.IConcurrentStateMachine.
-func (dragonboatMachine) Lookup(any) (any, error) { return nil, nil } //nolint:nilnil // It is never called.
+func (dragonboatMachine) Lookup(any) (any, error) { return nil, nil } //nolint:nilnil // It has no state.
 
 // PrepareSnapshot implements statemachine.IConcurrentStateMachine.
 func (dragonboatMachine) PrepareSnapshot() (any, error) { return nil, errSnapshot }

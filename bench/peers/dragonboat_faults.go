@@ -24,12 +24,17 @@ type dragonboatSurvivor struct {
 	moved    atomic.Pointer[chan struct{}] // It is closed when the leader changes.
 }
 
-// prepare completes the configuration of the host. It returns a Setup with the names of the hosts in the
-// place of their addresses. So each member reaches the others over its own links.
-func (d *dragonboatSurvivor) prepare(s bench.Setup, c *config.NodeHostConfig) bench.Setup {
+// prepare completes the configuration of the host.
+func (d *dragonboatSurvivor) prepare(s bench.Setup, c *config.NodeHostConfig) {
 	d.self, d.led, d.patience = s.Member, s.Led, s.Patience
 	d.moved.Store(new(make(chan struct{})))
-	c.RaftEventListener, c.Expert.NodeRegistryFactory = d, dragonboatRegistry(s.Addresses)
+	c.RaftEventListener = d
+}
+
+// withNames gives a host a registry, and returns a Setup with the names of the hosts in the place of their
+// addresses. So each member reaches the others over its own links.
+func withNames(s bench.Setup, c *config.NodeHostConfig) bench.Setup {
+	c.Expert.NodeRegistryFactory = dragonboatRegistry(s.Addresses)
 	s.Addresses = nil
 	for i := range members {
 		s.Addresses = append(s.Addresses, fmt.Sprintf("00000000-0000-4000-8000-%012d", i+1))

@@ -45,13 +45,19 @@ func (t timeout) Deadline() (time.Time, bool) { return time.Now().Add(t.after), 
 
 // Read implements machines.Store.
 func (d dragonboatStore) Read(ctx context.Context, key uint64) (uint64, error) {
+	err := readDragonboat(timeout{ctx, dragonboatAttempt}, d.host, &key)
+	return key, err // Lookup has put the value there.
+}
+
+// readDragonboat repeats a linearizable read until it is answered.
+func readDragonboat(attempt timeout, host *dragonboat.NodeHost, query any) error {
 	for {
-		_, err := d.host.SyncRead(timeout{ctx, dragonboatAttempt}, dragonboatShard, &key)
+		_, err := host.SyncRead(attempt, dragonboatShard, query)
 		if err == nil || !dragonboat.IsTempError(err) {
-			return key, err // Lookup has put the value there.
+			return err
 		}
-		if err := wait.For(ctx, dragonboatTick); err != nil {
-			return 0, err
+		if err := wait.For(attempt.Context, dragonboatTick); err != nil {
+			return err
 		}
 	}
 }

@@ -138,6 +138,7 @@ type etcdNode struct {
 	log      *etcdLog
 	inbox    *etcdInbox
 	network  *etcdNetwork
+	reads    etcdReads
 	applied  *bench.Sequence
 	store    *etcdStore       // Takes the place of applied, unless it is nil.
 	led      func(leader int) // Setup.Led.
@@ -174,13 +175,14 @@ func (e etcdSystem) newNode(s bench.Setup, store *etcdStore) (n *etcdNode, err e
 		applied: s.Applied, store: store, ticks: s.Suspicion / etcdElection, packs: e.packs,
 		marks: etcdMarks{step: etcdStep},
 	}
+	n.reads.last = uint64(s.Member) << 56 // The leader tells requests of all members apart by their numbers.
 	n.inbox = newEtcdInbox(n.handle, e.packs)
 	n.failed, n.fail = context.WithCancelCause(context.Background())
 	c := etcdConfig(s)
 	c.Storage, c.AsyncStorageWrites = n.storage, true
-	c.DisableProposalForwarding = store == nil && !s.Faults
+	c.DisableProposalForwarding = false
 	if store != nil {
-		c.ReadOnlyOption = store.reads
+		c.ReadOnlyOption = store.reading
 	}
 	n.led, n.faults, n.patience = s.Led, s.Faults, s.Patience
 	switch {
@@ -306,6 +308,7 @@ func (n *etcdNode) turn() error {
 	if err := n.propose(); err != nil {
 		return err
 	}
+	n.reads.ask(n.raw, n.mail.ticks > 0) // A ReadIndex may get lost, so each tick repeats it.
 	if n.store != nil {
 		if err := n.store.turn(n); err != nil {
 			return err
@@ -396,8 +399,9 @@ func (n *etcdNode) ready(rd raft.Ready) error {
 			return err
 		}
 	}
+	n.reads.ready(n, &rd)
 	if n.store != nil {
-		n.store.ready(n, &rd)
+		n.store.ready(&rd)
 	}
 	return n.compact()
 }
@@ -494,10 +498,12 @@ func (n *etcdNode) apply(entries []raftpb.Entry) {
 	}
 }
 
-// carries says whether a payload is that of a message. A new leader also applies entries that the old one has
-// proposed.
+// carries says whether a payload is that of a message. A member also applies the entries of others. A payload
+// has its number at the beginning, or with a key before its seal at the end.
 func carries(payload []byte, m *bench.Message) bool {
-	return bytes.Equal(payload[:bench.MinSize], m.Payload[:bench.MinSize])
+	seal := len(payload) - bench.MinSize
+	return bytes.Equal(payload[:bench.MinSize], m.Payload[:bench.MinSize]) &&
+		bytes.Equal(payload[seal:], m.Payload[seal:])
 }
 
 // compact lets go of entries that all members have, in bounds. Under faults it keeps all entries, because the

@@ -34,7 +34,7 @@ type etcdMail struct {
 	ticks     int
 	campaign  bool
 	resign    bool
-	calls     bool // An etcdStore has new calls.
+	calls     bool // There are new reads, or writes of an etcdStore.
 	messages  []raftpb.Message
 	proposals []*bench.Message
 }
@@ -70,7 +70,7 @@ func (in *etcdInbox) tick() bool { return in.put(func(m *etcdMail) { m.ticks++ }
 func (in *etcdInbox) campaign()  { in.put(func(m *etcdMail) { m.campaign = true }) }
 func (in *etcdInbox) resign()    { in.put(func(m *etcdMail) { m.resign = true }) }
 
-// call announces new calls of an etcdStore.
+// call announces new reads, or writes of an etcdStore.
 func (in *etcdInbox) call() {
 	in.put(func(m *etcdMail) {
 		m.calls = true

@@ -277,6 +277,10 @@ func (h *hashicorpMember) Submit(messages []*bench.Message) {
 	}
 }
 
+// Read implements bench.Reader. The library answers a write once it is applied at the leader, so the leader
+// only has to learn that it still leads.
+func (h *hashicorpMember) Read(context.Context, string) error { return h.raft.VerifyLeader().Error() }
+
 // Settle implements Member.
 func (h *hashicorpMember) Settle(ctx context.Context, count uint64) error {
 	return bench.Settle(ctx, h.applied, count)

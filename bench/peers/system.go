@@ -120,7 +120,7 @@ type described struct{ driver }
 // Describe implements bench.Described.
 func (d described) Describe() bench.SystemInfo {
 	info := bench.SystemInfo{
-		Name: d.Name(), Title: titleOf(d.Name()), Versions: versions(d.driver),
+		Name: d.Name(), Title: titleOf(d.Name()), Versions: versions(d.driver), AnyNumber: true,
 	}
 	for i, fsync := range []bool{false, true} {
 		if has(d.driver, fsync) {
@@ -132,17 +132,16 @@ func (d described) Describe() bench.SystemInfo {
 	}
 	switch s := d.driver.(type) {
 	case etcdSystem:
-		info.Faults = !s.keeps
+		info.Faults, info.Reads, info.Anywhere = !s.keeps, true, true
 	case hashicorpSystem:
-		info.Faults = !s.memory
+		info.Faults, info.Reads = !s.memory, true
 	case natsSystem:
 		info.Direct = "its servers tell each other their own addresses, and would go around the links"
-		info.OwnTimeouts = true
+		info.OwnTimeouts, info.AnyNumber = true, false
 	case dragonboatSystem:
-		info.Direct = "its members accept a peer at one address only"
-		info.Faults = true
+		info.Faults, info.Reads, info.Anywhere = true, true, true
+		info.AnyNumber = false
 	}
-	info.AnyNumber = info.Direct == ""
 	return info
 }
 

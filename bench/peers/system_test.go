@@ -93,3 +93,35 @@ func TestChosen(t *testing.T) {
 	_, err = chosen(nil)
 	require.ErrorContains(t, err, "none given")
 }
+
+// TestReads has each system that reads take reads and writes of callers, at all members if it can.
+func TestReads(t *testing.T) {
+	readers := 0
+	for _, system := range served() {
+		info := system.(bench.Described).Describe()
+		if !info.Reads {
+			continue
+		}
+		readers++
+		t.Run(info.Name, func(t *testing.T) {
+			load := bench.Setting{
+				Processes: members, InProcess: true, Outstanding: 16, Callers: true, Size: 64,
+				Mix: bench.Mix{Reads: 50, Keys: 2},
+			}
+			if info.Anywhere {
+				load.At = bench.AtAll
+			}
+			r, err := bench.Measure(t.Context(), bench.Config{
+				Settings: []bench.Setting{under(load, info.Name)},
+				Duration: 50 * time.Millisecond, Repeat: 1, Dir: t.TempDir(),
+			}, "")
+			require.NoError(t, err)
+			answered := map[bench.Kind]bool{}
+			for _, l := range r.ByPlace {
+				answered[l.Kind] = true
+			}
+			require.Equal(t, map[bench.Kind]bool{bench.Read: true, bench.Delivered: true}, answered)
+		})
+	}
+	require.Equal(t, 6, readers)
+}

@@ -140,10 +140,6 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		return nil
 	}
 	d := o.Dimensions
-	if len(d.At) != 1 || d.At[0] != bench.AtLeader {
-		return cli.Usagef(
-			"--peer and --at %v: expected leader, because others take no messages elsewhere", d.At)
-	}
 	all, err := o.peerSystems(ctx, notes)
 	if err != nil {
 		return err
@@ -156,6 +152,9 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		if wanted, err = o.survivors(wanted); err != nil {
 			return err
 		}
+	}
+	if wanted, err = o.takingTheLoad(wanted); err != nil {
+		return err
 	}
 	for _, peer := range wanted {
 		if err := o.checkLinks(peer); err != nil {
@@ -179,6 +178,27 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		}
 	}
 	return nil
+}
+
+// takingTheLoad refuses the systems that cannot take the load. With --peer all it leaves them out.
+func (o *Options) takingTheLoad(peers []bench.SystemInfo) (kept []bench.SystemInfo, err error) {
+	var refused error
+	for _, peer := range peers {
+		switch mix := o.firstOf("reads", "keys", "conflicts", "locality", "distribution"); {
+		case mix != "" && !peer.Reads:
+			refused = cli.Usagef("--%s and --peer %s: expected a system whose driver has keys and reads; "+
+				"--peer all has those", mix, peer.Name)
+		case !slices.Equal(o.Dimensions.At, []bench.At{bench.AtLeader}) && !peer.Anywhere:
+			refused = cli.Usagef("--peer %s and --at %v: expected leader, "+
+				"because it takes no messages elsewhere", peer.Name, o.Dimensions.At)
+		default:
+			kept = append(kept, peer)
+		}
+	}
+	if len(kept) > 0 && slices.Equal(o.Peer, []string{cli.Everything}) {
+		return kept, nil
+	}
+	return kept, refused
 }
 
 // peerProcesses is how many members the clusters of other systems have by default.
