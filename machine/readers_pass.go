@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/readers"
 	"paxon/register"
 )
 
@@ -16,7 +17,7 @@ import (
 type pass struct {
 	next         register.Instance
 	began, until time.Time
-	crowded      bool          // The last pass with reads had more than fewReaders.
+	crowded      bool          // The last pass with reads had more than readers.Few.
 	looked       *atomic.Int64 // When a read has last outlasted passTime, of any pass. In Unix nanoseconds.
 	from         atomic.Int64  // How long after began its passTime begins.
 	used         atomic.Int64
@@ -41,7 +42,7 @@ func (p *pass) successor(next register.Instance, now time.Time, lasts time.Durat
 	used := p.used.Load()
 	return &pass{
 		next: next, began: now, until: now.Add(lasts), looked: p.looked,
-		crowded: used > fewReaders || used == 0 && p.crowded,
+		crowded: used > readers.Few || used == 0 && p.crowded,
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/readers"
 )
 
 // readsOf returns how many reads a pass admits from a time on, if one comes after each work.
@@ -53,7 +55,7 @@ func TestAPassIsSpentAfterItsLastRead(t *testing.T) {
 func TestTheTimeOfACrowdBeginsWithItsFirstRead(t *testing.T) {
 	now, p := time.Now(), &pass{looked: new(atomic.Int64)}
 	p.looked.Store(now.UnixNano())
-	p.used.Store(fewReaders + 1)
+	p.used.Store(readers.Few + 1)
 	p = p.successor(1, now, time.Second).successor(2, now, time.Second) // The first one has no reads.
 	late := now.Add(2 * passTime)
 	require.Equal(t, 11, readsOf(p, late, 100*time.Microsecond, true))

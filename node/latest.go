@@ -21,21 +21,18 @@ const featureSurveys = "surveys"
 //
 // It is a linearizable read (docs/reads.md), which needs one round trip and writes nothing. It costs one
 // instance, as CatchUp does, if the variant allows no surveys, or while a member's build answers none.
-// Concurrent calls share that cost.
+// Concurrent calls share that cost. While more than 32 do, one may notice the end of ctx up to 10 ms late.
 //
 // The error is ctx's, a *NotLearnerError, ErrClosed or the failure of the process.
 func (n *Node) AwaitLatest(ctx context.Context) error {
 	if err := n.admitRead(ctx); err != nil {
 		return err
 	}
-	round, _ := n.latest.queue.Join()
-	defer n.latest.queue.Leave(round)
-	select { // The round is also done when the process stops.
-	case <-round.Done:
-		return n.awaitBelow(ctx, round.Next())
-	case <-ctx.Done():
+	next, done := n.latest.queue.Await(ctx)
+	if !done {
 		return n.host.Cause(ctx)
 	}
+	return n.awaitBelow(ctx, next)
 }
 
 // AwaitKey is AwaitLatest for the messages that may write one key, as survey.Writes judges their payloads.

@@ -37,6 +37,26 @@ func NewQueue(
 	return q
 }
 
+// Few is the most readers of a round that wait by a select on two channels, which costs an eighth of a read.
+// The others begin with a nap. Smaller rounds are not worth its timer.
+const Few = 32
+
+// Await waits for a round that begins after the call, and returns its Next. It fails if ctx ends, which
+// a reader beyond the first Few may notice 10 ms late.
+func (q *Queue) Await(ctx context.Context) (next register.Instance, done bool) {
+	r, readers := q.Join()
+	defer q.Leave(r)
+	if readers > Few && r.nap() {
+		return r.Next(), true
+	}
+	select { // A case for the end of the process would make all readers contend for one more lock.
+	case <-r.Done:
+		return r.Next(), true
+	case <-ctx.Done():
+		return 0, false
+	}
+}
+
 // Join returns a round that begins after the call, and how many readers it has. The caller must Leave it.
 func (q *Queue) Join() (r *Round, readers int64) {
 	r = q.waiting.Load()
@@ -116,9 +136,8 @@ func (r *Round) Next() register.Instance {
 
 const napTime = 10 * time.Millisecond
 
-// Nap waits for Done by a plain receive, which is cheaper than a select. It gives up after at most napTime,
-// and reports whether the round is done.
-func (r *Round) Nap() (done bool) {
+// nap waits for the alarm by a plain receive, and reports whether the round is done.
+func (r *Round) nap() (done bool) {
 	r.napping.Do(func() {
 		ctx, cancel := context.WithTimeout(r.ctx, napTime)
 		r.alarm, _ = ctx.Done(), cancel // The end of the round cancels it.
