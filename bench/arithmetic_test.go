@@ -55,6 +55,7 @@ func TestEqualCountsAreATie(t *testing.T) {
 func TestNoWarmUpIsExtendedInVain(t *testing.T) {
 	require.True(t, Setting{Window: 16, Rate: 1}.fillsWindowWithin(30*time.Second))
 	require.True(t, Setting{Window: 4096, Outstanding: 1}.fillsWindowWithin(30*time.Second))
+	require.False(t, Setting{Window: 16, Rate: 1, Mix: Mix{Reads: 90}}.fillsWindowWithin(30*time.Second))
 	require.False(t, Setting{Window: 1024, Rate: 20}.fillsWindowWithin(30*time.Second))
 }
 

@@ -26,7 +26,7 @@ func (c *cluster) warmUp(ctx context.Context, least time.Duration) (w warmed, er
 	if err := wait.For(ctx, least); err != nil {
 		return w, err
 	}
-	if !c.run.variant(c.setting).Permission {
+	if !c.run.variant(c.setting).Permission || c.setting.Mix.Reads == 100 {
 		return w, nil
 	}
 	onTime := c.setting.At.moves() // Its stages count from the planned end of the warm-up.
@@ -43,9 +43,9 @@ func (c *cluster) warmUp(ctx context.Context, least time.Duration) (w warmed, er
 }
 
 // fillsWindowWithin reports whether the load may pass a window of instances in a time. An instance needs a
-// message, so an open loop cannot pass it before so many are due.
+// write, so an open loop cannot pass it before so many are due.
 func (s Setting) fillsWindowWithin(d time.Duration) bool {
-	return s.Rate == 0 || s.Rate*d.Seconds() > float64(s.Window)
+	return s.Rate == 0 || s.Rate*(1-s.Mix.Reads/100)*d.Seconds() > float64(s.Window)
 }
 
 // inFirstWindow reports whether no member has applied an instance beyond the first window.
