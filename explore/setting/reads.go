@@ -50,16 +50,16 @@ func ofReads() []Row {
 	rivals := rivalReads("quorums=2:1")
 	rivals.Processes = 2
 	return []Row{
-		{reading("paxos", 0, 0, 0, 1), 17860, 64132, 24, false},
-		{reading("paxos", 0, 0, 0, 2), 346990, 1663466, 30, true},
-		{reading("paxos", 1, 0, 0, 1), 1345563, 7174728, 31, true},
-		{reading("winter", 1, 0, 0, 1), 225203, 3012733, 23, true},
+		{reading("paxos", 0, 0, 0, 1), 14110, 49955, 23, false},
+		{reading("paxos", 0, 0, 0, 2), 222330, 1042352, 29, true},
+		{reading("paxos", 1, 0, 0, 1), 1061641, 5572615, 30, true},
+		{reading("winter", 1, 0, 0, 1), 185928, 2459517, 22, true},
 		{reading("summer", 0, 0, 0, 1), 3843, 18959, 20, false},
-		{reading("quorums=3:1", 0, 0, 0, 1), 4522, 15399, 24, false},
-		{reading("roles=pal.l.l", 1, 0, 0, 2), 21975, 143759, 19, false},
-		{reading("two-votes", 0, 1, 0, 1), 594016, 2872561, 29, true},
-		{two, 1188366, 19951932, 28, true},
-		{rivals, 9750, 34243, 23, false},
+		{reading("quorums=3:1", 0, 0, 0, 1), 4424, 15041, 24, false},
+		{reading("roles=pal.l.l", 1, 0, 0, 2), 19869, 126984, 19, false},
+		{reading("two-votes", 0, 1, 0, 1), 307010, 1415736, 27, true},
+		{two, 898509, 14921659, 27, true},
+		{rivals, 9447, 32899, 23, false},
 	}
 }
 
