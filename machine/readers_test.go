@@ -136,3 +136,23 @@ func TestOverlappingReadsAcrossAChangeOfMembers(t *testing.T) {
 		tasks.Wait()
 	})
 }
+
+func TestACrowdOfReadersKeepsItsDeadlines(t *testing.T) {
+	eachRead(t, nodetest.Config{}, func(c *cluster, read readFunc) {
+		const patience = 2 * time.Millisecond
+		c.do(c.at[3], "a", 1)
+		c.delayTo(3, 60*time.Millisecond)
+		var readers sync.WaitGroup
+		for range 200 {
+			readers.Go(func() {
+				ctx, cancel := context.WithTimeout(c.ctx, patience)
+				defer cancel()
+				called := time.Now() // Virtual time.
+				_, err := read(ctx, c.at[3])
+				assert.ErrorIs(c.t, err, context.DeadlineExceeded)
+				assert.Equal(c.t, patience, time.Since(called))
+			})
+		}
+		readers.Wait()
+	})
+}

@@ -21,7 +21,7 @@ const featureSurveys = "surveys"
 //
 // It is a linearizable read (docs/reads.md), which needs one round trip and writes nothing. It costs one
 // instance, as CatchUp does, if the variant allows no surveys, or while a member's build answers none.
-// Concurrent calls share that cost. While more than 32 do, one may notice the end of ctx up to 10 ms late.
+// Concurrent calls share that cost. While more than 32 do, one may notice a cancellation up to 10 ms late.
 //
 // The error is ctx's, a *NotLearnerError, ErrClosed or the failure of the process.
 func (n *Node) AwaitLatest(ctx context.Context) error {

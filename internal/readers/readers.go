@@ -41,12 +41,12 @@ func NewQueue(
 // The others begin with a nap. Smaller rounds are not worth its timer.
 const Few = 32
 
-// Await waits for a round that begins after the call, and returns its Next. It fails if ctx ends, which
-// a reader beyond the first Few may notice 10 ms late.
+// Await waits for a round that begins after the call, and returns its Next. It fails if ctx ends. A reader
+// beyond the first Few may notice a cancellation 10 ms late, but not a deadline.
 func (q *Queue) Await(ctx context.Context) (next register.Instance, done bool) {
 	r, readers := q.Join()
 	defer q.Leave(r)
-	if readers > Few && r.nap() {
+	if readers > Few && r.nap(ctx) {
 		return r.Next(), true
 	}
 	select { // A case for the end of the process would make all readers contend for one more lock.
@@ -136,8 +136,12 @@ func (r *Round) Next() register.Instance {
 
 const napTime = 10 * time.Millisecond
 
-// nap waits for the alarm by a plain receive, and reports whether the round is done.
-func (r *Round) nap() (done bool) {
+// nap waits for the alarm by a plain receive, and reports whether the round is done. A reader whose deadline
+// is near takes no nap.
+func (r *Round) nap(reader context.Context) (done bool) {
+	if deadline, has := reader.Deadline(); has && time.Until(deadline) < napTime {
+		return false
+	}
 	r.napping.Do(func() {
 		ctx, cancel := context.WithTimeout(r.ctx, napTime)
 		r.alarm, _ = ctx.Done(), cancel // The end of the round cancels it.
