@@ -34,10 +34,8 @@ func (p *pause) begin(after *poll) {
 
 // limit has overdue called if the open surveys take too long.
 func (p *pause) limit(open []poll, overdue func()) {
-	if !p.quick {
-		longest := max(time.Duration(len(open))*stride, (p.since-open[0].began)/partOfAge)
-		p.cancel = p.clock.After(longest, overdue)
-	}
+	longest := max(time.Duration(len(open))*stride, (p.since-open[0].began)/partOfAge)
+	p.cancel = p.clock.After(longest, overdue)
 }
 
 func (p *pause) end() {

@@ -22,6 +22,7 @@ type polls struct {
 	memory   process.Derived[[]poll]
 	returned int                           // The number of reads that have returned.
 	lacking  process.Derived[[]process.ID] // The memory of vacant.
+	spare    process.Derived[[]answer]     // The memory of the last one that was dropped.
 }
 
 // poll is one survey.
@@ -42,9 +43,11 @@ func (p *polls) begin(from register.Instance, reads int) {
 	p.request.ID.Number++
 	p.request.From = from
 	if p.covered() < reads {
-		p.open = process.Push(p.open, &p.memory, poll{end: p.returned + reads})
+		p.open = process.Push(p.open, &p.memory, poll{end: p.returned + reads, answers: p.spare.Value})
+		p.spare.Value = nil
 	}
-	p.last().number, p.last().answers = p.request.ID.Number, nil
+	last := p.last()
+	last.number, last.answers = p.request.ID.Number, last.answers[:0]
 }
 
 func (p *polls) last() *poll { return &p.open[len(p.open)-1] }
@@ -61,6 +64,7 @@ func (p *polls) covered() int {
 func (p *polls) drop() {
 	p.returned++
 	if p.returned == p.open[0].end {
+		p.spare.Value = p.open[0].answers
 		p.open[0] = poll{}
 		p.open = p.open[1:]
 	}
@@ -89,9 +93,6 @@ func (p *polls) add(from process.ID, m Held) []poll {
 		i, answered := s.find(from)
 		if answered {
 			break
-		}
-		if s.answers == nil {
-			s.answers = make([]answer, 0, len(p.config.Members(p.request.From)))
 		}
 		s.answers = slices.Insert(s.answers, i, answer{from, m.Instances})
 	}

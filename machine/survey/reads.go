@@ -165,7 +165,7 @@ func (r *Reads) begin() {
 		return
 	}
 	r.pause.begin(r.polls.last())
-	if holds || r.overlaps() {
+	if !r.pause.quick && (holds || r.overlaps()) {
 		r.pause.limit(r.polls.open, r.overdue)
 	}
 }
