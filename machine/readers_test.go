@@ -156,3 +156,25 @@ func TestACrowdOfReadersKeepsItsDeadlines(t *testing.T) {
 		readers.Wait()
 	})
 }
+
+// A WRITE reaches p3 while its survey is open.
+func TestAReadDoesNotWaitForAnFsyncOfItsProcess(t *testing.T) {
+	eachRead(t, nodetest.Config{}, func(c *cluster, read readFunc) {
+		const trip, fsync = 2 * time.Millisecond, 8 * time.Millisecond
+		c.do(c.at[3], "a", 1)
+		require.NoError(c.t, wait.For(c.ctx, time.Second))
+		c.delayTo(3, trip)
+		c.DelayFsyncs(3, fsync, 1)
+		var writer sync.WaitGroup
+		defer writer.Wait()
+		writer.Go(func() {
+			_, err := c.at[1].Do(c.ctx, []byte("a"))
+			assert.NoError(c.t, err)
+		})
+		require.NoError(c.t, wait.For(c.ctx, trip/2))
+		called := time.Now() // Virtual time.
+		_, err := read(c.ctx, c.at[3])
+		require.NoError(c.t, err)
+		require.Less(c.t, time.Since(called), fsync)
+	})
+}

@@ -8,6 +8,7 @@ import (
 	"paxon/internal/claims"
 	"paxon/internal/report"
 	"paxon/internal/wait"
+	"paxon/machine/survey"
 	"paxon/node/internal/digest"
 	"paxon/node/internal/host"
 	"paxon/node/internal/loop"
@@ -27,6 +28,7 @@ type broadcasts struct {
 	host *host.Host
 
 	parts *seasons.Process
+	reads *survey.Reads
 	grown *wait.Event
 	room  *room
 	log   func(leader process.ID, incarnation process.Incarnation, change LeaderChange)
@@ -107,9 +109,9 @@ func (l *broadcasts) Own(from process.ID, p retransmit.Packet) { l.parts.Receive
 
 func (l *broadcasts) Turn() { l.parts.Turn() }
 
-func (l *broadcasts) Leads() bool {
+func (l *broadcasts) Awaited() bool {
 	leader, _ := l.parts.Leader()
-	return leader == l.Network.Self() && len(l.Network.All()) > 2
+	return leader == l.Network.Self() && len(l.Network.All()) > 2 || l.reads.Surveying()
 }
 
 func (l *broadcasts) Ended() {

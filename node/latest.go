@@ -45,7 +45,7 @@ func (n *Node) AwaitKey(ctx context.Context, key string) error {
 		return err
 	}
 	next, err := host.Ask(ctx, n.host, func() register.Instance {
-		if l, known := n.latest.reads.ForKey(key); known {
+		if l, known := n.loop.reads.ForKey(key); known {
 			return l
 		}
 		return math.MaxUint64
@@ -93,16 +93,16 @@ func (n *Node) hasBelow(l register.Instance) bool {
 
 // latest is the linearizable reads of a process.
 type latest struct {
-	reads *survey.Reads // It belongs to the event loop.
 	queue *readers.Queue
 	keyed bool
 }
 
 // followReads takes the reads of the parts once they are built.
 func (n *Node) followReads(reads *survey.Reads) {
+	n.loop.reads = reads
 	reads.Lacks = n.lacksSurveys
 	end := func(r *readers.Round) { r.End() }
-	n.latest = latest{reads, readers.NewQueue(n.host.Stopped, reads, n.inbox.Post, end), reads.Keyed()}
+	n.latest = latest{readers.NewQueue(n.host.Stopped, reads, n.inbox.Post, end), reads.Keyed()}
 }
 
 // lacksSurveys reports whether the last greeting of a process has shown that it answers no surveys.

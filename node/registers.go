@@ -83,7 +83,7 @@ func (l *changes) Receive(from process.ID, p retransmit.Packet) {
 }
 
 func (l *changes) Own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
-func (l *changes) Leads() bool                              { return false }
+func (l *changes) Awaited() bool                            { return false }
 
 func (l *changes) Turn() { l.parts.Turn() }
 

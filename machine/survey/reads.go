@@ -75,6 +75,9 @@ func (r *Reads) Immediate() (next register.Instance, ok bool) {
 	return l, holds && l <= r.broadcast.Next()
 }
 
+// Surveying reports whether reads wait for a survey, or for the instances that it has found.
+func (r *Reads) Surveying() bool { return r.method == BySurvey && len(r.queue) > 0 }
+
 // Method is the method that a read would take now.
 func (r *Reads) Method() Method {
 	if _, holds := r.leased(); holds {

@@ -17,7 +17,8 @@
 // another one is at it. That saves a goroutine switch, which takes longer than the iteration. Requests,
 // timers and the ends of fsyncs wake a goroutine that the loop has for them. The loop waits for an fsync
 // only if that is small (64 KiB), no mail waits, and the disk is quick: see storage.Storage.ForceIfQuick. A
-// leader of three or more never does. Otherwise another goroutine does it, and its end is mail.
+// leader of three or more never does, nor a process whose reads wait for a survey. Otherwise another
+// goroutine does it, and its end is mail.
 //
 // A DECISION waits up to 500 µs for the next message to the same process, usually a WRITE (§6.4), which saves
 // a write. It does not wait if the receiver has forwarded messages, because it waits for their decisions.

@@ -47,8 +47,9 @@ type Parts interface {
 	Turn()
 	// Ended is called at the end of each iteration.
 	Ended()
-	// Leads reports whether the other processes wait for this one, and could decide without its disk.
-	Leads() bool
+	// Awaited reports whether others wait for this process, and could go on without its disk: the other
+	// processes while it leads, or its own readers.
+	Awaited() bool
 }
 
 // SetLimits adapts the loop and its store to the window of a broadcast.
@@ -154,8 +155,8 @@ func (l *Loop) flush() {
 
 // idle says that the loop has nothing else to do during an fsync: no mail waits, and this program has
 // requested nothing in this iteration. After a request other processes fsync at the same time, and a free
-// loop handles their answers soonest. A leader is never idle: answers and probes must not wait for its disk.
-func (l *Loop) idle() bool { return !l.busy && !l.Parts.Leads() && l.quiet() }
+// loop handles their answers soonest. Answers, probes and reads must not wait for the disk either.
+func (l *Loop) idle() bool { return !l.busy && !l.Parts.Awaited() && l.quiet() }
 
 // gate keeps a process from taking part until its host finds that it may vote. A gate never closes again,
 // because a later finding stops the process.
