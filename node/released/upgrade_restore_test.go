@@ -32,16 +32,16 @@ func TestAMachineIsRestored(t *testing.T) {
 	t.Run("under the printed name", func(t *testing.T) {
 		s := newWordSite(t, paxon, today)
 		s.loseMajority()
-		printed := s.run(paxon, "backup", "--verify", "last.backup")
-		name := regexp.MustCompile(`"cluster: (\S+)".*\n$`).FindStringSubmatch(printed)
-		require.NotNil(t, name, printed)
-		s.restore(name[1])
+		s.restore(s.printedName())
 		s.replaceThird(false)
 	})
-	for name, newcomerBegins := range map[string]bool{"free": true, "demo-restored-0123456789ab": false} {
+	for name, newcomerBegins := range map[string]bool{"free": true, "printed": false} {
 		t.Run("by the last release as "+name, func(t *testing.T) {
 			s := newWordSite(t, paxon, earlier)
 			s.loseMajority()
+			if name == "printed" {
+				name = s.printedName()
+			}
 			s.restore(name)
 			s.roll(today, 1, 3)
 			s.replaceThird(newcomerBegins)
@@ -81,6 +81,14 @@ func (s *wordSite) loseMajority() {
 	require.NoError(s.t, s.children[3].End())
 	s.run(s.program, "salvage", s.data(3), "last.backup")
 	require.NoError(s.t, os.Rename(s.data(3), s.data(3)+".old"))
+}
+
+// printedName returns the name that "paxon backup --verify" gives the restored cluster.
+func (s *wordSite) printedName() string {
+	printed := s.run(s.paxon, "backup", "--verify", "last.backup")
+	name := regexp.MustCompile(`"cluster: (\S+)".*\n$`).FindStringSubmatch(printed)
+	require.NotNil(s.t, name, printed)
+	return name[1]
 }
 
 func (s *wordSite) restore(name string) {
