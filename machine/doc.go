@@ -5,8 +5,8 @@
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
 //	Requests     Open, Do, Submit, Session, Resume; Lead, AsLeader; Read, View, Wait; Truncate, Backup,
-//	             Begin; RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast;
-//	             SalvageBackup, for a stopped process
+//	             Begin; RewindTime, Status, Close; Follow, for a machine on the messages of a plain
+//	             broadcast; SalvageBackup, for a stopped process
 //	Helpers      StructImage and RestoreStruct, for a state that is a struct; MapImage and RestoreMap
 //	Indications  the methods of the Machine
 //

@@ -15,6 +15,7 @@ import (
 // together runs submit while the loop is held, so that all its messages wait for the same iteration.
 func together(t *testing.T, n *Node, submit func()) {
 	t.Helper()
+	require.NoError(t, n.AwaitLeader(t.Context())) // Broadcast sends nothing before that.
 	held, free := make(chan struct{}), make(chan struct{})
 	defer close(free)
 	require.True(t, n.Post(func() {
@@ -73,6 +74,7 @@ func TestCallsThatWaitTogetherShareAFrame(t *testing.T) {
 		left, cancel := context.WithCancel(c.ctx)
 		_, err := n.Broadcast(leaving{left, cancel}, []byte("b"))
 		require.ErrorIs(t, err, context.Canceled)
+		require.NotErrorIs(t, err, ErrNotSent)
 		for _, payload := range []string{"c", half + "!", "d", "e", half, "g"} {
 			submit(payload)
 		}
