@@ -17,7 +17,8 @@ func (l *forcedLog) pad() {
 	var zeros [pageBytes]byte
 	from := l.w.position()
 	for at := from; at%pageBytes != 0 && at+sizeOf(0) <= l.size; at = l.w.position() {
-		n := max(min(roundUp(at, pageBytes), l.size)-at-leastPadding, 0)
+		end := min(roundUp(at, pageBytes), l.size)
+		n := max(end-at-leastPadding, 0)
 		if n >= 128 {
 			n-- // The length takes two bytes.
 		}

@@ -124,7 +124,8 @@ func (o *operator) rotBatch(id process.ID, values []string) (bits []bit, later [
 		s, err := node.OpenSurvivor(id.String(), storage.Options{FS: o.cluster.Files(id)})
 		if err == nil {
 			err = s.Check(o.t.Context())
-			if _ = s.Close(); err != nil && s.Garbled() == nil { // Nothing was written.
+			_ = s.Close() // Nothing was written.
+			if err != nil && s.Garbled() == nil {
 				return bits, values[min(i+3, len(values)):]
 			}
 		}

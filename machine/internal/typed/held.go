@@ -50,7 +50,8 @@ func appendCode(to []byte, t reflect.Type) (code []byte, known bool) {
 	case t.Name() == "" && t.Kind() == reflect.Slice:
 		return appendCode(append(to, ']'), t.Elem())
 	case t.Name() == "" && t.Kind() == reflect.Map:
-		if code, known = appendCode(append(to, '{'), t.Key()); known {
+		code, known = appendCode(append(to, '{'), t.Key())
+		if known {
 			return appendCode(code, t.Elem())
 		}
 	}

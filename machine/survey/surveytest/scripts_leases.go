@@ -67,7 +67,8 @@ func (s scene) watch(d time.Duration) {
 		if s.holds(s.reader) {
 			s.Read(s.reader)
 		}
-		s.Pass(min(max(Hop, s.term/looksInTerm), end-s.Now()))
+		step := max(Hop, s.term/looksInTerm)
+		s.Pass(min(step, end-s.Now()))
 	}
 	s.Until(end)
 	s.Read(s.reader)
