@@ -151,8 +151,8 @@ func (p programs) refusals(t *testing.T) {
 	t.Helper()
 	for _, flags := range []string{
 		"--suspicion 2s --peer nats", "--bandwidth 20Mbit --peer nats", "--kill freeze --peer nats",
-		"--bandwidth 20Mbit --peer dragonboat", "--processes 5 --peer dragonboat",
-		"--tls --peer etcd", "--at all --peer etcd",
+		"--reads 50 --peer nats", "--processes 5 --peer dragonboat",
+		"--tls --peer etcd", "--at all --peer hashicorp",
 	} {
 		words := strings.Fields("bench --outstanding 1 --fsync off --resume journal " + flags + short)
 		command := exec.CommandContext(t.Context(), p.paxon, append(words, "--peers-program", p.peers)...)

@@ -78,7 +78,10 @@ var subjects = []subject{
 		quick: slices.Concat(submits, []string{"AwaitFounding"}),
 	},
 
-	{object: new(machine.Replica[counts]), open: openReplica, writes: commands, quick: submits},
+	{
+		object: new(machine.Replica[counts]), open: openReplica, writes: commands,
+		quick: slices.Concat(submits, []string{"AsLeader"}), // Only its first call claims a term.
+	},
 	{object: new(machine.Session), open: openSession, writes: commands},
 	{object: new(machine.Term), open: openTerm, writes: commands, quick: submits},
 	{object: new(machine.Follower), open: openFollower},
